@@ -23,6 +23,7 @@ export {
   payloadType,
 } from './event.ts';
 export type { Answer, EventRecord, FaultAction, HeldPart, Payload, PendingEvent } from './event.ts';
+export type { Struck } from './event.ts';
 export { MOST_PENDING } from './event-queue.ts';
 export { fingerprint, fingerprintText } from './fingerprint.ts';
 export { finish, hashPlain, hex32, mix, mixNumber, mixString } from './hash.ts';
@@ -191,3 +192,4 @@ export { isWork, type WithWork, type WorkEffects } from './nodes/background.ts';
 export { protocolKey } from './identity.ts';
 export type { RuleDoubt, RuleMisuse } from './run-facts/kinds.ts';
 export { MALFORMED_LIE, SPOILED_EVIDENCE } from './warnings.ts';
+export { noteHit, type Hit, type HitEffects, type Mark } from './hits.ts';

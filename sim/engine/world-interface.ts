@@ -1,4 +1,5 @@
 /** The interfaces of a world, its configuration and its directors. world.ts implements them. */
+import type { Hit } from './hits.ts';
 import type { DecisionsSoFar } from './nodes/decisions-so-far.ts';
 import type { KnownEntry, KnownInRun } from './known.ts';
 import type { ClientsConfig } from './nodes/clients.ts';
@@ -76,6 +77,7 @@ export interface World extends WorldView {
   /** The run has passed its last epoch or request. Only a lack of progress counts from here on. */
   isBeyondBounds: boolean;
   struck: Struck | null;
+  hits?: Hit | undefined;
   known?: KnownInRun | undefined;
   exits?: ExitLog | null | undefined;
   draws: Draws;

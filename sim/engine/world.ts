@@ -14,6 +14,7 @@ import { createStreams, Draws } from './choices/draws.ts';
 import { NodeActions } from './nodes/effects.ts';
 import { clientName, EventKind, nodeName } from './event.ts';
 import type { FaultAction, HeldPart, Payload, PendingEvent } from './event.ts';
+import { noteHit } from './hits.ts';
 import { advanceStartup, startClients, startNode } from './nodes/start.ts';
 import { waitsFor } from './choices/may-happen.ts';
 import { createWatchers, forkWatchers, unjudgedBy } from './monitor.ts';
@@ -65,6 +66,7 @@ class Cluster implements World {
   adversary: Adversary | null = null;
   lastFaultAt = 0;
   struck: World['struck'] = null;
+  hits: World['hits'] = undefined;
   exits: World['exits'] = null;
   lastFault: FaultAction | null = null;
   withheldAt: World['withheldAt'] = -1;
@@ -143,6 +145,7 @@ class Cluster implements World {
       this.adversary = parent.adversary?.fork() ?? null;
       this.lastFaultAt = parent.lastFaultAt;
       ({ lastFault: this.lastFault, struck: this.struck, exits: this.exits } = parent);
+      this.hits = parent.hits;
       this.withheldAt = parent.withheldAt;
       this.excused = parent.excused;
       this.outcomes = parent.outcomes;
@@ -225,6 +228,7 @@ class Cluster implements World {
       const node = event.actor < 0 ? undefined : nodes[event.actor];
       if (this.inboxes?.enqueue(schedule, event, node) === true) continue;
       if (node === undefined || !waitsFor(node, event, this.protocol.kernel)) return event;
+      if (node.status === 'paused') noteHit(this, 'wait', node.id);
       this.own(event.actor).held.push(schedule.setAside());
     }
   }

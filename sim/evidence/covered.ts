@@ -5,7 +5,7 @@ import { formatDuration } from '../support/values/index.ts';
 import { activityIn, functionsText } from './class-activity.ts';
 import { excusedIn, excusedText, type Excused } from './excused.ts';
 import { handlersIn, handlersText } from './handlers.ts';
-import { faultsIn } from './injected.ts';
+import { hitsIn } from './injected.ts';
 import { runsByCheck, singleDecisionRuns } from './outcomes.ts';
 import { untestedIn } from './untested.ts';
 import { neverJudgedIn } from './vacuous.ts';
@@ -14,7 +14,7 @@ export interface Covered {
   readonly runs: number;
   /** The virtual time of all runs together. */
   readonly virtualMs: number;
-  /** How many faults were injected, by kind. */
+  /** How many faults hit something, by kind. */
   readonly faults: Readonly<Record<string, number>>;
   /** Operations of clients by outcome: `ok`, `failed`, `unknown`. */
   readonly operations: Readonly<Record<string, number>>;
@@ -79,7 +79,7 @@ export function coveredBy(tally: Readonly<Tally>, newStates: boolean | null = nu
   return {
     runs: tally['runs'] ?? 0,
     virtualMs: Math.round((tally['us'] ?? 0) / 1000),
-    faults: faultsIn(tally),
+    faults: hitsIn(tally),
     operations: countsOf(tally, 'operation'),
     ...(Object.keys(requests).length > 0 && { requests }),
     ...(tally.runs && tally['without-clients'] === tally.runs ? { withoutClients: true } : {}),

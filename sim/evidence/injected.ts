@@ -1,10 +1,21 @@
 /** The faults that runs have injected. */
-import { countsOf, type Tally } from '../engine/index.ts';
+import { countsOf, recordsIn, type Tally } from '../engine/index.ts';
 
 /** The end of a fault and the request of an administrator are scheduled like faults. */
 const ENDS = /^(?:heal|restart|resume|end|request)\b/;
 
+/** Also those that have hit nothing. Released gaps ask this, so that they do not widen. */
 export function faultsIn(tally: Readonly<Tally>): Record<string, number> {
   const all = Object.entries(countsOf(tally, 'fault'));
   return Object.fromEntries(all.filter(([kind]) => !ENDS.test(kind)));
+}
+
+/** How many faults of each kind have hit something, the most frequent kind first. */
+export function hitsIn(tally: Readonly<Tally>): Record<string, number> {
+  const counts = faultsIn(tally);
+  for (const { kind, hasHit, count } of recordsIn(tally, 'fault-effect')) {
+    if (!hasHit) counts[kind] = (counts[kind] ?? 0) - count;
+  }
+  const hits = Object.entries(counts).filter(([, count]) => count > 0);
+  return Object.fromEntries(hits.toSorted(([a, m], [b, n]) => n - m || (a < b ? -1 : 1)));
 }

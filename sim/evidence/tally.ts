@@ -1,12 +1,12 @@
 /** Counts what happened in a run. */
 import { addFact, runFact, writeStopsIn } from '../engine/index.ts';
-import type { FaultAction, RunFact, Tally, WithClassDetails, World } from '../engine/index.ts';
-import { familyOf, isArming, isMiss, isUnreached } from '../faults/index.ts';
+import type { RunFact, Tally, WithClassDetails, World } from '../engine/index.ts';
 import { recorderOf } from '../history/index.ts';
-import { entryIn, faultOf, nodeKindOf, requiredId, type WithNodes } from '../scenario/index.ts';
+import { entryIn, nodeKindOf, requiredId, type WithNodes } from '../scenario/index.ts';
 import { availabilityFacts } from './availability.ts';
 import { classDecisionFacts } from './class-activity.ts';
 import { tallyBacklog } from './backlog.ts';
+import { tallyFaults } from './faults.ts';
 import { lieFacts } from './lies.ts';
 import { outageExitFacts } from './outage-exits.ts';
 import { outcomeFacts } from './outcomes.ts';
@@ -16,8 +16,6 @@ import { tallyPackages } from './slow-packages.ts';
 export function addTally(sum: Tally, part: Readonly<Record<string, number>>): void {
   for (const [name, n] of Object.entries(part)) addFact(sum, name as RunFact, n);
 }
-
-const LIES = new Set(['byzantine', 'lie', 'amnesia', 'twin']);
 
 /** Adds a run that has ended. A search calls this for every run, so it has to stay cheap. */
 export function tallyRun(of: WithNodes, world: World, tally: Tally = {}): Tally {
@@ -35,26 +33,9 @@ export function tallyRun(of: WithNodes, world: World, tally: Tally = {}): Tally 
   for (const { isExplained, key } of writeStopsIn(world)) {
     addFact(tally, isExplained ? 'stop-explained' : runFact('stop-unexplained', key));
   }
-  const struck: FaultAction[] = [];
-  for (let link = world.struck; link !== null; link = link.before) {
-    const { action, done } = link;
-    const hasHit = !isMiss(done) && !isUnreached(world, done);
-    if (hasHit || familyOf(action.kind) === null) struck.push(action);
-    else if (scenario.faults.length > 0) addFact(tally, runFact('missed', action.kind));
-  }
-  for (const one of struck) if (!isArming(one)) addFact(tally, runFact('fault', one.kind));
-  const hasByzantineNodes = world.correctNodes.length < world.nodes.length;
-  if (hasByzantineNodes && struck.some(({ kind }) => LIES.has(kind))) addFact(tally, 'lied');
+  tallyFaults(of, world, tally);
   for (const fact of lieFacts(world)) addFact(tally, fact);
   if (world.shows !== undefined) addFact(tally, runFact('shown', world.shows.reached));
-  scenario.faults.forEach((entry, i) => {
-    const fault = faultOf(entry);
-    const place = struck.findIndex((action) => isSame(fault, action));
-    if (place < 0) return;
-    // Two equal entries need two injected faults.
-    struck.splice(place, 1);
-    addFact(tally, runFact('entry', i));
-  });
   for (const [name, n] of nodeKindOf(of).tally?.(world, scenario) ?? [])
     addFact(tally, name as RunFact, n);
   for (const fact of world.protocol.tallied?.() ?? []) addFact(tally, fact as RunFact);
@@ -103,14 +84,4 @@ function knownFacts({ known, violation }: World): RunFact[] {
   }
   if (!known.isEarly || known.ending === null || violation?.isKnown !== true) return facts;
   return [...facts, runFact('known-ending', known.ending), 'ended-by-known'];
-}
-
-/** The timeline adds `forUs` to a fault, and may shorten its grace. */
-function isSame(declared: FaultAction, action: FaultAction): boolean {
-  const text = (fault: object) => JSON.stringify({ ...fault, forUs: 0, graceUs: 0 }, inOrder);
-  return declared.kind === action.kind && text(declared) === text(action);
-}
-
-function inOrder(key: string, value: object): unknown {
-  return key === '' ? Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)) : value;
 }

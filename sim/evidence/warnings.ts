@@ -7,6 +7,7 @@ import { faultModelOf, USUAL_FAULTS, type Scenario } from '../scenario/index.ts'
 import { fewDecisionsGaps } from './class-activity.ts';
 import { backlogWarnings } from './backlog.ts';
 import { faultsIn } from './injected.ts';
+import { idleFaultWarnings } from './idle-faults.ts';
 import { featuresOf } from './features.ts';
 import { outageExitWarnings } from './outage-exits.ts';
 import { unexplainedErrors } from './excused.ts';
@@ -58,6 +59,7 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
     ...(tally['orders-differ'] ? [reason('order-unstated', {})] : []),
     ...(isEarly ? [reason('exited-before-faults', { programs })] : []),
     ...(isFaultless(tally) ? [] : unusedFaultKinds(scenario, tally)),
+    ...idleFaultWarnings(scenario, tally),
     ...(names.length === 0 ? [] : [reason('value-only-in-code', { names })]),
     ...(problem === undefined ? [] : [reason('raft-other-shape', { problem })]),
     ...(tally['raft-term-lost'] ? [reason('raft-term-lost', {})] : []),

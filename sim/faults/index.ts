@@ -35,7 +35,9 @@ export {
   type Draw,
 } from './draw.ts';
 export { isLying } from './effects/byzantine.ts';
-export { isArming, isUnreached } from './arming.ts';
+export { isArming } from './arming.ts';
+export { outcomesOfFaults } from './hits.ts';
+export { mayHave, type Subject, type Target } from './targets.ts';
 export { kindOfEffect } from './failpoint.ts';
 export { activePartitions } from './effects/partitions.ts';
 export { decidersOf } from './electorate.ts';
@@ -64,6 +66,7 @@ export {
   kindsWith,
   performFault,
   rowOf,
+  targetOf,
   verbKinds,
   writableKinds,
   writeFault,
@@ -75,7 +78,9 @@ export {
   entriesOf,
   faultNames,
   isOnLinks,
+  modelNamesOf,
   permits,
+  typicalFaultOf,
   withOneSidedBreaks,
   withStalls,
 } from './model.ts';

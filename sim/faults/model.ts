@@ -3,7 +3,7 @@ import type { FaultAction } from '../engine/index.ts';
 import { kindOfEffect } from './failpoint.ts';
 import type { Fault, FaultKind, ReleasedFault } from './fault.ts';
 import type { Aim, Lasting, Row, TimedFault } from './kinds/row.ts';
-import { faultKinds, rowOf } from './kinds/table.ts';
+import { familyOf, faultKinds, rowOf } from './kinds/table.ts';
 
 type Kinds = typeof faultKinds;
 
@@ -76,6 +76,24 @@ export function entriesOf(
   const [peers, others] = [targets, nodes].map((all) => all.filter((one) => one !== node));
   const aim = { node, peers: peers ?? [], others: others ?? [], variant, ...how };
   return (modelled.get(kind) as Modelled).hit(aim);
+}
+
+/** A fault that a model draws under this name. Those that only prepare it are left out. */
+export function typicalFaultOf(kind: FaultName): Fault {
+  const draft = { kind, who: 0, atUs: 1_000_000, forUs: 1_000_000 };
+  return (entriesOf(draft, ['n1'], ['n1', 'n2'])[0] as TimedFault).fault;
+}
+
+/** The names in a fault model under which a search may inject such a fault. */
+export function modelNamesOf({ kind, problem }: { kind: string; problem?: unknown }): string[] {
+  if (kind === 'clock-step') return ['clock', 'clock-bump', 'clock-strobe'];
+  if (kind === 'disk') return problem === 'torn-write' ? ['torn-write', 'disk'] : ['disk'];
+  if (kind === 'one-sided-break') return [kind, 'break', 'blackhole'];
+  if (kind === 'stall') return ['stall', 'delay'];
+  if (kind === 'lose') return ['loss'];
+  if (kind === 'repeat') return ['duplicate'];
+  if (familyOf(kind) === 'partitions') return ['partition', kind];
+  return faultNames.filter((name) => name === kind);
 }
 
 /** Whether it acts on the network, and so needs two nodes. */

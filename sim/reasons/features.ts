@@ -85,6 +85,11 @@ interface LocalFeatures {
   readonly entryNamesLeader: boolean;
   readonly entryHasCondition: boolean;
   readonly entryAfterEnd: boolean;
+  /** These three are about a kind of fault that hit nothing. Another kind would serve. */
+  readonly otherKind: boolean;
+  /** The nodes may have what it needs, and the test or the seed gives its time. */
+  readonly entryMayHit: boolean;
+  readonly drawnKindMayHit: boolean;
   /** `partition_probability` is 1. */
   readonly certainPartitions: boolean;
   /** An entry of `known` that ended runs lacks `continue: true`, and may be given that. */

@@ -1,6 +1,7 @@
 /** The row of every code. The manual lists them. */
 import { earlierRows } from './codes/earlier.ts';
 import { faultRows } from './codes/faults.ts';
+import { hitRows } from './codes/hits.ts';
 import { programRows } from './codes/programs.ts';
 import { progressRows } from './codes/progress.ts';
 import { raftRows } from './codes/raft.ts';
@@ -16,6 +17,7 @@ import type { Row } from './row.ts';
 export const ROWS = {
   ...earlierRows,
   ...faultRows,
+  ...hitRows,
   ...programRows,
   ...progressRows,
   ...raftRows,

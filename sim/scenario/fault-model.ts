@@ -1,7 +1,7 @@
 /** The fault model as users write it: in a scenario, in `simulate`, and in `--faults`. */
 import { z } from 'zod';
 import { nodeName } from '../engine/index.ts';
-import { endsProcess, faultNames, isOnLinks } from '../faults/index.ts';
+import { endsProcess, faultNames, isOnLinks, targetOf, typicalFaultOf } from '../faults/index.ts';
 import type { FaultModel, FaultName } from '../faults/index.ts';
 import type { Located, Path } from './check/issues.ts';
 import { peersOf, type Machine } from './peers.ts';
@@ -56,9 +56,6 @@ export interface Cluster {
   readonly volatile?: readonly string[];
 }
 
-/** These faults need programs, because protocols use neither DNS nor servers. */
-const OF_PROGRAMS: readonly string[] = ['dns', 'new-address', 'error-reply'];
-
 /** Faults do not hit clients and jobs. */
 export const isSpared = ({ run, ready }: Target): boolean => run === CLIENT || ready === 'exit';
 
@@ -105,8 +102,7 @@ export function resolveFaults(
       problems.push({ path: place, at: 'key', message: `there is no fault "${kind}"${advice}` });
     } else if (hosts.length > 0) {
       const able = kind === 'upgrade' ? hosts.filter((host) => hasUpgrade(host, cluster)) : hosts;
-      const isOfPrograms = OF_PROGRAMS.includes(kind) && cluster.programs === undefined;
-      const why = isOfPrograms ? 'needs programs' : whyImpossible(kind as FaultName, able, nodes);
+      const why = whyImpossible(kind as FaultName, able, cluster);
       if (why === null) model[kind] = nodes.filter((node) => able.includes(node));
       else impossible.push({ path, at: 'value', message: `${kind} ${why}` });
     }
@@ -126,6 +122,13 @@ export function resolveFaults(
   return { model: { ...others, ...losses }, problems };
 }
 
+/** The kinds that a valid model allows, also those that `resolveFaults` leaves out. */
+export function namedKindsOf(stated: StatedFaults): FaultName[] {
+  if (Array.isArray(stated)) return stated as FaultName[];
+  const isAllowed = (kind: string) => [stated[kind]].flat().some(Boolean);
+  return Object.keys(stated).filter(isAllowed) as FaultName[];
+}
+
 /** False if `destroy` may hit any machine. */
 export function namesLosses(stated: StatedFaults = []): boolean {
   return Array.isArray(stated) ? !stated.includes('destroy') : stated['destroy'] !== true;
@@ -142,7 +145,10 @@ function hasUpgrade(host: string, { programs, versions = 1 }: Cluster): boolean 
   );
 }
 
-function whyImpossible(kind: FaultName, hosts: readonly string[], nodes: readonly string[]) {
-  if (hosts.length === 0) return "needs a program with a later version: next: ['./new.ts']";
-  return isOnLinks(kind) && nodes.length === 1 ? 'needs two machines' : null;
+/** A kind that merely cannot hit these nodes stays in the model, and gives a gap. */
+function whyImpossible(kind: FaultName, hosts: readonly string[], cluster: Cluster) {
+  const { isOnlyForPrograms, needs } = targetOf(typicalFaultOf(kind));
+  if (isOnlyForPrograms && cluster.programs === undefined) return 'needs programs';
+  if (hosts.length === 0) return `needs ${needs}`;
+  return isOnLinks(kind) && nodesOf(cluster).length === 1 ? 'needs two machines' : null;
 }

@@ -134,3 +134,6 @@ export { DEFAULT_CLIENTS, LATENCIES_PER_OPERATION } from './plain-run.ts';
 export { RunLog } from './run-log.ts';
 export { strictValue } from './schema/strict.ts';
 export { fixedSettings, type EarlierBehaviour } from './schema/machine.ts';
+export { namedKindsOf } from './fault-model.ts';
+export { faultSubjectOf } from './key-uses.ts';
+export { scheduledFaults } from './prepare/prepare.ts';

@@ -1,4 +1,5 @@
 /** For which kinds of nodes each key of a scenario has an effect. */
+import type { Subject } from '../faults/index.ts';
 import { MODULE_PATH } from '../support/values/index.ts';
 import { mayLie } from './byzantine.ts';
 import { CLIENT } from './phases.ts';
@@ -157,6 +158,22 @@ function kindOf({ maelstrom, adapter_workload, programs, protocol }: Scenario): 
   }
   if (protocol.endsWith('.wasm')) return 'compiled';
   return MODULE_PATH.test(protocol) ? 'module' : 'built-in';
+}
+
+const NODE_TYPES: Readonly<Record<KindOfNodes, Subject['type']>> = {
+  'built-in': 'protocol',
+  module: 'protocol',
+  class: 'class',
+  compiled: 'compiled',
+  programs: 'programs',
+  adapter: 'programs',
+  maelstrom: 'maelstrom',
+};
+
+/** The nodes as faults see them. Only its code tells a class from a protocol's module. */
+export function faultSubjectOf(scenario: Scenario, isClass: boolean): Subject {
+  const type = isClass ? 'class' : NODE_TYPES[kindOf(scenario)];
+  return { type, isFifo: scenario.network_assumptions.fifo };
 }
 
 let defaults: Scenario | undefined;

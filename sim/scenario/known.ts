@@ -1,13 +1,6 @@
 /** All failures that a scenario accepts. */
 import type { FaultAction, KnownEntry } from '../engine/index.ts';
-import {
-  familyOf,
-  faultNames,
-  isArming,
-  isMiss,
-  kindOfEffect,
-  type Fault,
-} from '../faults/index.ts';
+import { isArming, isMiss, kindOfEffect, modelNamesOf, type Fault } from '../faults/index.ts';
 import type { Scenario } from './schema/scenario.ts';
 
 /** The entries of `known`, and then those for which `under_test.known` is short. */
@@ -31,14 +24,5 @@ function withKinds(entry: KnownEntry): KnownEntry {
 function namesOf(done: FaultAction): string[] {
   const fault = done as Fault;
   if (isMiss(done) || isArming(done)) return [];
-  if (fault.kind === 'failpoint') return [kindOfEffect[fault.effect]];
-  if (fault.kind === 'clock-step') return ['clock', 'clock-bump', 'clock-strobe'];
-  if (fault.kind === 'disk')
-    return fault.problem === 'torn-write' ? ['torn-write', 'disk'] : ['disk'];
-  if (fault.kind === 'one-sided-break') return [fault.kind, 'break', 'blackhole'];
-  if (fault.kind === 'stall') return ['stall', 'delay'];
-  if (fault.kind === 'lose') return ['loss'];
-  if (fault.kind === 'repeat') return ['duplicate'];
-  if (familyOf(fault.kind) === 'partitions') return ['partition', fault.kind];
-  return faultNames.filter((name) => name === fault.kind);
+  return fault.kind === 'failpoint' ? [kindOfEffect[fault.effect]] : modelNamesOf(fault);
 }

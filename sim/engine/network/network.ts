@@ -19,6 +19,8 @@ export interface Packet {
   draw(bound: number): number;
   /** A latency drawn from the link's own distribution, in microseconds. */
   latency(): number;
+  /** The rule has dropped or delayed it, or with `isCopy` has only added a copy. */
+  noteHit?(rule: string, isCopy: boolean): void;
 }
 
 /** A message that a rule blocks, and that `bounds.losses` does not let the network lose. */
@@ -157,6 +159,7 @@ export class Network {
       const rule = rules[i] as Rule;
       const verdict = rule.judge(packet);
       if (verdict.kind === 'pass') continue;
+      packet.noteHit?.(rule.name, false);
       if (verdict.kind === 'drop') return rule.name;
       // It must not overtake the messages that an older rule holds.
       const isAhead = ({ from, to }: HeldMessage) => from === packet.from && to === packet.to;
@@ -181,6 +184,7 @@ export class Network {
     let own: number | undefined;
     for (const rule of this.rules) {
       const verdict = rule.judge(packet);
+      if (verdict.kind !== 'pass') packet.noteHit?.(rule.name, false);
       if (verdict.kind === 'deliver') own ??= verdict.afterUs[0];
       if (verdict.kind !== 'drop') continue;
       if (verdict.byChance !== true) return null;
@@ -260,7 +264,13 @@ export class Network {
   /** Lets the rules shape the delays, then keeps FIFO links in order. */
   private settle(packet: Packet, actors: number, delays: number[]): null {
     const { rules } = this;
-    for (let i = 0; i < rules.length; i++) (rules[i] as Rule).shape?.(packet, delays);
+    for (let i = 0; i < rules.length; i++) {
+      const rule = rules[i] as Rule;
+      const { 0: first, length } = delays;
+      rule.shape?.(packet, delays);
+      if (delays[0] !== first) packet.noteHit?.(rule.name, false);
+      else if (delays.length > length) packet.noteHit?.(rule.name, true);
+    }
     if (this.lastArrival === null) return null;
     const link = packet.from * actors + packet.to;
     let last = this.lastArrival.get(link) ?? 0;

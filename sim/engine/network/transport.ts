@@ -1,6 +1,7 @@
 /** Turns a handler's send into pending deliveries, as the network's rules decide. */
 import { deepFreeze } from '../clone.ts';
 import { EventKind, type Payload, type PendingEvent } from '../event.ts';
+import { noteHit } from '../hits.ts';
 import { Carrier } from './carrier.ts';
 import { isOnLink } from './link-order.ts';
 import type { HeldMessage, Packet } from './network.ts';
@@ -69,6 +70,7 @@ export class Transport {
   private route(kind: EventKind, from: number, to: number, payload: Payload): string | null {
     const { world, packet, delays } = this;
     packet.aim(from, to, payload);
+    packet.arrivesTwice = takesCopies(world, kind);
     const dropped = world.network.route(packet, world.actors, delays);
     if (delays.length > 1 && kind === EventKind.message && neverDuplicates(world)) {
       delays.length = 1;
@@ -108,6 +110,12 @@ function neverDuplicates({ keepsOrder, protocol }: World): boolean {
   return keepsOrder && protocol.strictFifo === true;
 }
 
+/** Whether the receiver's handler gets a second copy too. */
+function takesCopies(world: World, kind: EventKind): boolean {
+  if (kind === EventKind.request) return world.protocol.takesRequestsOnce !== true;
+  return kind !== EventKind.message || !neverDuplicates(world);
+}
+
 /**
  * Sends a duplicate of a message. Does nothing on a FIFO link, where the duplicate could arrive
  * after later messages.
@@ -115,6 +123,7 @@ function neverDuplicates({ keepsOrder, protocol }: World): boolean {
 export function retransmit(world: World, event: PendingEvent, afterUs: number): void {
   const { kind, actor, from, payload } = event;
   if (world.keepsOrder && isOnLink(event)) return;
+  if (takesCopies(world, kind)) noteHit(world, 'copy', '');
   noteRepeat(world, kind, from, actor, payload);
   world.schedule.add(kind, world.now + afterUs, actor, from, payload, '', '', world.eventIndex);
 }
@@ -131,6 +140,8 @@ class MutablePacket implements Packet {
   from = 0;
   to = 0;
   payload: Payload = null;
+  /** A copy of it would reach the receiver's handler. */
+  arrivesTwice = false;
   private stream = 0;
   private readonly world: World;
 
@@ -151,12 +162,17 @@ class MutablePacket implements Packet {
     this.from = from;
     this.to = to;
     this.payload = payload;
+    this.arrivesTwice = false;
     this.stream = this.world.draws.streams.link(from, to);
     return this;
   }
 
   readonly draw = (bound: number): number =>
     this.world.draws.draw(this.stream, this.world.now, bound);
+
+  noteHit(rule: string, isCopy: boolean): void {
+    if (!isCopy || this.arrivesTwice) noteHit(this.world, 'rule', rule);
+  }
 
   latency(): number {
     return this.world.network.drawLatency(this.from, this.to, this.draw);

@@ -4,6 +4,8 @@
  */
 import { clone, isForkable, merged } from '../clone.ts';
 import type { Payload } from '../event.ts';
+import { hashPlain } from '../hash.ts';
+import type { Mark } from '../hits.ts';
 import type { ArmedFailpoint, FileCallLog } from './failpoints.ts';
 import type { AnyMessage, DiskRefusal, Effects } from '../protocol.ts';
 
@@ -173,16 +175,26 @@ export class Disk {
 
   /**
    * Applies a crash to the disk. `choose` picks the result of a torn write or of corruption. `tear`
-   * lets a protocol define how its writes tear.
+   * lets a protocol define how its writes tear. Returns the effects that faults of the disk had.
    */
-  crash(choose: (bound: number) => number, tear?: () => object | undefined): void {
-    if (this.faults.tornWrite) this.durable = tear?.() ?? this.torn(choose);
-    if (this.faults.corruptEntry) this.damage(choose);
+  crash(choose: (bound: number) => number, tear?: () => object | undefined): Mark['effect'][] {
+    const effects: Mark['effect'][] = this.believed === null ? [] : ['lying-fsync'];
+    if (this.faults.tornWrite && this.tear(choose, tear?.())) effects.push('torn-write');
+    // What faked syncs have acknowledged is lost, so the damage is to what remains.
+    this.believed = null;
+    if (this.faults.corruptEntry && this.changes(() => this.damage(choose))) effects.push('damage');
     this.faults.tornWrite = false;
     this.faults.corruptEntry = false;
     this.writes = [];
     this.syncing = 0;
-    this.believed = null;
+    return effects;
+  }
+
+  /** Whether a process that starts would read something else after the action than before. */
+  changes(action: () => unknown): boolean {
+    const before = this.content;
+    action();
+    return differ(before, this.content);
   }
 
   /** Damages the first stored value that can be damaged; returns its field's name, or null. */
@@ -224,6 +236,14 @@ export class Disk {
     return copy;
   }
 
+  /** Returns whether a write is left half done. A protocol's `own` result defines what that is. */
+  private tear(choose: (bound: number) => number, own: object | undefined): boolean {
+    const before = this.durable;
+    this.durable = own ?? this.torn(choose);
+    const isWhole = own === undefined && !differ(this.durable, this.writes.at(-1)?.fields ?? null);
+    return !isWhole && differ(before, this.durable);
+  }
+
   private torn(choose: (bound: number) => number): object | null {
     const write = this.writes.at(-1);
     if (write === undefined) return this.durable;
@@ -234,4 +254,8 @@ export class Disk {
     }
     return result;
   }
+}
+
+function differ(one: object | null, other: object | null): boolean {
+  return hashPlain(0, one) !== hashPlain(0, other);
 }

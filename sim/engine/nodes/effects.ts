@@ -8,6 +8,7 @@ import { clone, pick } from '../clone.ts';
 import { copierOf, type Copier } from './copier.ts';
 import type { Disk, WithPageCache } from './disk.ts';
 import { EventKind, LONGEST_US, type Answer } from '../event.ts';
+import { noteHit, type Mark } from '../hits.ts';
 import type { DnsView } from '../network/kernel.ts';
 import { keysUnderWay } from '../network/streams.ts';
 import type { ErrorHit, ErrorPlan } from '../network/error-replies.ts';
@@ -114,10 +115,14 @@ export class NodeActions implements Effects<AnyMessage, string> {
   }
 
   now(): number {
-    return this.node.clock.read(this.world.now) / 1000;
+    const reading = this.node.clock.read(this.world.now);
+    if (reading !== this.world.now) this.noteHit('wrong-time');
+    this.noteRate();
+    return reading / 1000;
   }
 
   monotonic(): number {
+    this.noteRate();
     return this.node.clock.readMonotonic(this.world.now) / 1000;
   }
 
@@ -187,6 +192,10 @@ export class NodeActions implements Effects<AnyMessage, string> {
 
   diskRefusal(): DiskRefusal | null {
     return this.node.disk.refusal;
+  }
+
+  noteHit(effect: Mark['effect'], place: string = this.node.id): void {
+    noteHit(this.world, effect, place);
   }
 
   failpoints(): readonly Failpoint[] | undefined {
@@ -276,6 +285,7 @@ export class NodeActions implements Effects<AnyMessage, string> {
       throw new Error(`timer ${timer}: expected at most 2 hours, minimum first; found ${found}`);
     }
     const local = range === 0 ? least : least + this.choose(range + 1);
+    this.noteRate();
     const deadline = world.now + node.clock.duration(local);
     const { schedule, eventIndex } = world;
     schedule.arm(EventKind.timer, node.timers, node.index, timer, key, deadline, eventIndex);
@@ -369,6 +379,10 @@ export class NodeActions implements Effects<AnyMessage, string> {
     return returned;
   }
 
+  private noteRate(): void {
+    if (this.node.clock.driftPpm !== 0) this.noteHit('wrong-rate');
+  }
+
   private writeNote(kind: unknown, text: unknown): void {
     if (typeof kind !== 'string' || typeof text !== 'string') {
       const found = `${typeof kind} and ${typeof text}`;
@@ -389,7 +403,9 @@ export class NodeActions implements Effects<AnyMessage, string> {
 /** Begins the next sync when one is needed and possible. */
 export function startSync(world: World, node: NodeRuntime): void {
   const { disk } = node;
-  if (disk.syncing > 0 || disk.writes.length === 0 || isStalled(world, disk)) return;
+  if (disk.syncing > 0 || disk.writes.length === 0) return;
+  if (isStalled(world, disk)) return noteHit(world, disk.refusal as DiskRefusal, node.id);
+  if (disk.faults.slowUs > 0) noteHit(world, 'slow', node.id);
   const last = world.config.disk.syncsSingly ? disk.writes.findIndex((one) => one.barrier) : -1;
   disk.syncing = last < 0 ? disk.writes.length : last + 1;
   const at = world.now + Math.max(1, syncTime(world, disk));

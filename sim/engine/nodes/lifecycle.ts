@@ -1,5 +1,6 @@
 /** Crashing, killing, pausing and resuming nodes. Faults call these functions. */
 import { EventKind, type PendingEvent } from '../event.ts';
+import { noteHit } from '../hits.ts';
 import { cutWrites } from '../network/cut.ts';
 import type { NodeRuntime } from './node.ts';
 import type { World } from '../world-interface.ts';
@@ -18,9 +19,10 @@ export function crash(world: World, index: number): boolean {
   const choose = (bound: number) => world.draws.draw(stream, world.now, bound);
   const { disk, state } = node;
   world.nodeActions.losePower(node);
-  disk.crash(choose, () =>
+  const effects = disk.crash(choose, () =>
     world.protocol.tear?.(state as object, disk.writes[0]?.fields ?? null, choose),
   );
+  for (const effect of effects) noteHit(world, effect, node.id);
   stop(world, node);
   return true;
 }
@@ -74,6 +76,10 @@ export function resume(world: World, index: number): boolean {
   const node = world.own(index);
   if (node.status !== 'paused') return false;
   node.status = 'up';
+  // A schedule or an untimed search leaves the events of a paused node where they are.
+  world.schedule.each(({ actor, at }) => {
+    if (actor === index && at < world.now) noteHit(world, 'wait', node.id);
+  });
   comeDue(world, node);
   const { protocol, schedule, now, eventIndex } = world;
   if ((protocol as WithPauses).noticesPause?.(node.state) === true)

@@ -16,6 +16,8 @@ export type PlainKind =
   | 'searched'
   /** A protocol or class ran without clients. */
   | 'without-clients'
+  /** The nodes were instances of a class. */
+  | 'of-class'
   /** A Byzantine node misbehaved. */
   | 'lied'
   /** A Byzantine node altered or withheld a message, or changed its own state. */
@@ -268,6 +270,8 @@ export interface RecordFacts {
     kind: string;
     cause: 'key-missing' | 'no-function' | 'other-export';
   };
+  /** Whether an injected fault has hit something. `problem` is that of a disk, or empty. */
+  'fault-effect': { kind: string; problem: string; hasHit: boolean };
   /** What else an entry of `known` may have accepted. */
   'known-doubt': { entry: number; about: 'anomaly' | 'fault' | 'key'; name: string };
   /** The program listens only after the run has ended. */

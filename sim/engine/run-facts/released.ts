@@ -17,6 +17,7 @@ export type TallyKey = TallyName | `${TallyGroup} ${string}`;
 /** The kinds of facts since 0.12.0. Add each new kind here. */
 type NewerKind =
   | 'check-outcome'
+  | 'fault-effect'
   | 'hook-ignored'
   | 'unconfirmed'
   | 'rule-hint'
@@ -24,6 +25,7 @@ type NewerKind =
   | 'rule-variable-untried'
   | 'vacuous';
 type NewerFact =
+  | 'of-class'
   | `lie-${'delivered' | 'changed' | 'signed' | 'verified'}`
   | ('class-signs' | 'after-malformed-lie' | 'spoiled-accepted')
   | `${NewerKind} ${string}`;

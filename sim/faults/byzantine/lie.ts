@@ -1,6 +1,6 @@
 /** Performs one lie: finds a message in flight by its name and alters it. */
 import { contentHash, describeMessage, EventKind, eventIdentity } from '../../engine/index.ts';
-import { eventLabel, eventStem, findPending } from '../../engine/index.ts';
+import { eventLabel, eventStem, findPending, noteHit } from '../../engine/index.ts';
 import type { AnyMessage, Payload, PendingEvent, World } from '../../engine/index.ts';
 import type { LieFault } from '../fault.ts';
 import { findMessage } from '../effects/one-message.ts';
@@ -16,6 +16,14 @@ import { isAlterable, isEqual, isSignature, typeOf, valueAt, withValue } from '.
  * Marks the sender as Byzantine. Does nothing if the message is not in flight or would not change.
  */
 export function performLie(world: World, fault: LieFault): Performed {
+  const performed = tell(world, fault);
+  // A message's name begins with its link, as in `n2<-n1 Prepare`.
+  const [, sender = ''] = /<-(\S+)/.exec(fault.message) ?? [];
+  if (!('skipped' in performed.done)) noteHit(world, 'lie', sender);
+  return performed;
+}
+
+function tell(world: World, fault: LieFault): Performed {
   const link = fault.message.split('<-').map((name) => world.nodeIds.indexOf(name));
   const [to = -1, sender = -1] = link;
   if (to >= 0 && sender >= 0 && fault.instead !== undefined)

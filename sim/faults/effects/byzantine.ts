@@ -1,5 +1,5 @@
 /** Starts and ends Byzantine behaviours, and performs the `amnesia` and `twin` faults. */
-import { crash, switchTwin, type FaultAction, type World } from '../../engine/index.ts';
+import { crash, noteHit, switchTwin, type FaultAction, type World } from '../../engine/index.ts';
 import { adversaryOf } from '../byzantine/adversary.ts';
 import { ByzantineAdversary, type ActiveBehaviours } from '../byzantine/state.ts';
 import type { ByzantineFault, Fault, ByzantineNodeFault } from '../fault.ts';
@@ -64,6 +64,7 @@ function atByzantineNodes(
     adversary.mark(node);
     return commit(node);
   });
+  for (const name of namesOf(world, nodes)) noteHit(world, 'lie', name);
   const done: Fault & FaultAction = { ...fault, nodes: namesOf(world, nodes) };
   return { done, undo: null };
 }

@@ -1,5 +1,5 @@
 /** Disk faults: faked fsync, torn or lost writes, corruption, and slow, full or failing disks. */
-import { crash, kill, startSync, type World } from '../../engine/index.ts';
+import { crash, kill, noteHit, startSync, type World } from '../../engine/index.ts';
 import { victims } from './nodes.ts';
 import type { CorruptFault, DiskFault } from '../fault.ts';
 import { drawFault, namesOf, resolveNodes } from '../nodes.ts';
@@ -38,14 +38,22 @@ export function performCorrupt(world: World, fault: CorruptFault): Performed {
   for (const node of actors) {
     kill(world, node);
     const { id, disk } = world.own(node);
-    if (protocol.corrupt === undefined) disk.damage(choose);
-    else if (disk.content !== null) disk.settle(protocol.corrupt(id, disk.content, choose));
+    damage(world, node, () => {
+      if (protocol.corrupt === undefined) disk.damage(choose);
+      else if (disk.content !== null) disk.settle(protocol.corrupt(id, disk.content, choose));
+    });
   }
   const nodes = namesOf(world, actors);
   return {
     done: { ...fault, nodes },
     undo: nodes.length === 0 ? null : { kind: 'restart', nodes },
   };
+}
+
+/** An action may find nothing to damage. */
+function damage(world: World, node: number, action: () => unknown): void {
+  const { id, disk } = world.own(node);
+  if (disk.changes(action)) noteHit(world, 'damage', id);
 }
 
 /** Ends one problem of some disks, or with null all problems. Returns the affected nodes. */
@@ -74,7 +82,8 @@ function begin(
       break;
     case 'corrupt-entry':
       // A running node's next write would hide the damage, so it is applied at the next crash.
-      if (status === 'down') disk.damage((bound) => drawFault(world, bound));
+      if (status === 'down')
+        damage(world, index, () => disk.damage((bound) => drawFault(world, bound)));
       else disk.faults.corruptEntry = true;
       break;
     case 'slow':

@@ -83,14 +83,3 @@ export function refusesAllRequests({ network }: World): boolean {
     (rule) => rule instanceof ErrorReplyRule && rule.fault.count === undefined,
   );
 }
-
-/** Whether one of the fault's servers has given an error since the fault began. */
-export function hasHitRequest({ struck }: World, done: FaultAction): boolean {
-  const { nodes } = done as ErrorReplyFault;
-  for (let link = struck; link !== null && link.done !== done; link = link.before) {
-    if (link.done.kind !== 'error-reply') continue;
-    const later = link.done as ErrorReplyFault;
-    if (later.hit !== undefined && later.nodes.some((node) => nodes.includes(node))) return true;
-  }
-  return false;
-}

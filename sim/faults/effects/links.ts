@@ -31,7 +31,7 @@ export class LinkRule implements Rule {
 
   constructor(world: World, fault: MessageFault) {
     const { network } = world;
-    this.name = ruleName(fault);
+    this.name = linkRuleName(fault);
     this.fault = fault;
     this.touches = linksOf(world, fault.between);
     this.world = {
@@ -96,14 +96,14 @@ export function performLinkFault(world: World, fault: MessageFault): Performed {
   const { between } = fault;
   const done: MessageFault =
     between === undefined ? fault : { ...fault, between: namesOf(world, resolve(world, between)) };
-  if (world.network.has(ruleName(done))) return { done, undo: null };
+  if (world.network.has(linkRuleName(done))) return { done, undo: null };
   world.network.add(new LinkRule(world, done));
   return { done, undo: { kind: 'end', what: done.kind, fault: done } };
 }
 
 /** Ends one link fault, or all, and returns their names. Messages in flight still arrive. */
 export function endLinkFaults(world: World, only: MessageFault | null = null): string[] {
-  const wanted = only === null ? null : ruleName(only);
+  const wanted = only === null ? null : linkRuleName(only);
   const gone = world.network.remove((name) =>
     wanted === null ? name.startsWith(LINK_RULE) : name === wanted,
   );
@@ -127,7 +127,7 @@ function linksOf(
 }
 
 /** `weather: loss 100000 ppm at n1`. Equal faults have equal names. */
-function ruleName(fault: MessageFault): string {
+export function linkRuleName(fault: MessageFault): string {
   const where = fault.between === undefined ? '' : ` at ${fault.between.join(',')}`;
   switch (fault.kind) {
     case 'delay':

@@ -94,7 +94,7 @@ export function activePartitions(world: World): PartitionRule[] {
 }
 
 /** `cut: n1,n2 | n3,n4,n5`. Equal partitions have equal names. Traces store these names. */
-function partitionName(partition: ResolvedPartition): string {
+export function partitionName(partition: ResolvedPartition): string {
   switch (partition.kind) {
     case 'partition':
       return PREFIX + sidesText(partition.sides);

@@ -52,14 +52,14 @@ export class StallRule implements Rule {
   }
 }
 
-const nameOf = ({ nodes }: StallFault) => `${LINK_RULE}stall at ${nodes.join(',')}`;
+export const stallName = ({ nodes }: StallFault) => `${LINK_RULE}stall at ${nodes.join(',')}`;
 
 /** Starts a stall, unless one at the same nodes is active. */
 export function performStall(world: World, fault: StallFault): Performed {
   const { protocol, options, nodeIds, network } = world;
   const named = resolveNodes(world, fault.nodes);
   const done = { ...fault, nodes: namesOf(world, named) };
-  const name = nameOf(done);
+  const name = stallName(done);
   if (named.length === 0) return { done, undo: null };
   if (network.has(name)) {
     const skipped = { ...done, skipped: 'one is stalled already' };
@@ -80,5 +80,5 @@ export function performStall(world: World, fault: StallFault): Performed {
 }
 
 export function endStall(world: World, fault: StallFault): void {
-  world.network.remove((name) => name === nameOf(fault));
+  world.network.remove((name) => name === stallName(fault));
 }

@@ -21,7 +21,7 @@ import {
   lieText,
 } from '../byzantine/format.ts';
 import { behaviourNames, type Alteration, type BehaviourName, type LieFault } from '../fault.ts';
-import { form, type Rows } from './row.ts';
+import { atNodes, form, type Rows } from './row.ts';
 
 const behaviour = z.enum(behaviourNames).meta({
   id: 'Behaviour',
@@ -58,6 +58,8 @@ export const byzantineKinds = {
     title: 'nodes become Byzantine, with the listed behaviours',
     ends: 'they follow the protocol again',
     family: 'liars',
+    appliesTo: 'own message',
+    awaits: ({ nodes }) => atNodes('lie', nodes),
     form: form(
       nodeRefs.describe(
         'These nodes become Byzantine: n2, or {byzantine} for f random nodes. ' +
@@ -86,6 +88,7 @@ export const byzantineKinds = {
     title: 'a Byzantine node alters, withholds or delays one message',
     ends: null,
     family: 'liars',
+    appliesTo: 'own message',
     form: form(
       z
         .strictObject({
@@ -142,6 +145,7 @@ export const byzantineKinds = {
     title: 'Byzantine nodes restart immediately with empty disks',
     ends: null,
     family: 'liars',
+    appliesTo: 'node',
     form: form(
       nodeRefs.describe('These Byzantine nodes restart immediately with empty disks.'),
       'nodes',
@@ -156,6 +160,7 @@ export const byzantineKinds = {
     title: 'a Byzantine node switches to its twin, a second instance with the same identity',
     ends: null,
     family: 'liars',
+    appliesTo: 'node',
     form: form(
       nodeRefs.describe('These Byzantine nodes switch to their twin instance.'),
       'nodes',

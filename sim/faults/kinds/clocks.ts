@@ -4,7 +4,8 @@ import { formatDuration, nodeRefs, signedDuration } from '../../support/values/i
 import { endClockStep, performClockDrift, performClockStep } from '../effects/clocks.ts';
 import type { Fault } from '../fault.ts';
 import { list, ms, percent, verb } from '../format.ts';
-import { anyNode, during, form, lasting, type Aim, type Rows, type TimedFault } from './row.ts';
+import { anyNode, atNodes, during, form, lasting } from './row.ts';
+import type { Aim, Rows, TimedFault } from './row.ts';
 
 /** `clock` makes jumps of up to 5 s, or the skew of up to 40 ms that a time server leaves. */
 const JUMP_UNIT_US = 250_000;
@@ -23,6 +24,8 @@ export const clockKinds = {
     title: 'clocks jump forwards or backwards',
     ends: 'they show the correct time again',
     family: 'clocks',
+    appliesTo: 'clock',
+    awaits: ({ nodes, byUs }) => (byUs === 0 ? [] : atNodes('wrong-time', nodes)),
     form: form(
       z
         .strictObject({
@@ -59,6 +62,8 @@ export const clockKinds = {
     title: 'clocks run fast or slow',
     ends: 'they run at the normal rate and keep their offset',
     family: 'clocks',
+    appliesTo: 'clock',
+    awaits: ({ nodes, ppm }) => (ppm === 0 ? [] : atNodes('wrong-rate', nodes)),
     form: form(
       z
         .strictObject({

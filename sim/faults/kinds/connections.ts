@@ -3,11 +3,12 @@ import { z } from 'zod';
 import { nodeRef, nodeRefs } from '../../support/values/index.ts';
 import { performBlackhole, performBreak, performOneSidedBreak } from '../effects/connections.ts';
 import { endDns, performDns, performNewAddress } from '../effects/dns.ts';
-import { endStall, performStall } from '../effects/stall.ts';
+import { endStall, performStall, stallName } from '../effects/stall.ts';
 import { list, verb } from '../format.ts';
 import {
   anyNode,
   asVerb,
+  atNodes,
   during,
   forGood,
   form,
@@ -22,6 +23,7 @@ export const connectionKinds = {
     title: 'connections between running nodes are reset, and data in flight is lost',
     ends: null,
     family: 'messages',
+    appliesTo: 'connection',
     form: nodesForm(
       'break',
       'Resets the connections between these nodes. With one node, resets all its connections.',
@@ -37,6 +39,7 @@ export const connectionKinds = {
     title: 'open connections are dropped without a reset, while new ones work',
     ends: null,
     family: 'messages',
+    appliesTo: 'connection',
     form: nodesForm(
       'blackhole',
       'Silently drops the open connections between these nodes. With one node, drops all its own.',
@@ -54,6 +57,7 @@ export const connectionKinds = {
     title: 'the connections of a node are reset, and their other ends hear nothing',
     ends: null,
     family: 'messages',
+    appliesTo: 'connection',
     form: nodesForm(
       'one-sided-break',
       'Resets all connections at these nodes. For the other ends, they only go silent.',
@@ -71,6 +75,8 @@ export const connectionKinds = {
     title: 'one connection is held while the others go on',
     ends: 'the held data arrives',
     family: 'messages',
+    appliesTo: 'link',
+    awaits: (fault) => [{ effect: 'rule', place: stallName(fault) }],
     form: nodesForm(
       'stall',
       'Holds the next connection that is used between these nodes. With one node, any of its own.',
@@ -87,6 +93,8 @@ export const connectionKinds = {
     title: 'the DNS lookups of programs fail, or a name points to another host',
     ends: 'DNS works again',
     family: 'messages',
+    appliesTo: 'lookup',
+    awaits: ({ nodes, to }) => atNodes(to === undefined ? 'failed-lookup' : 'alias', nodes),
     form: form(
       z
         .union([
@@ -114,6 +122,7 @@ export const connectionKinds = {
     title: 'processes are killed and start at once at a new IP address; the old one is silent',
     ends: null,
     family: 'nodes',
+    appliesTo: 'address',
     form: nodesForm(
       'new-address',
       'These processes are killed and start at once at a new IP address, which DNS then gives.',

@@ -2,15 +2,32 @@
 import { z } from 'zod';
 import { duration, formatDuration, nodeRefs } from '../../support/values/index.ts';
 import { endDiskProblems, performCorrupt, performDisk } from '../effects/disks.ts';
+import type { DiskFault } from '../fault.ts';
 import { list, ms } from '../format.ts';
-import { anyNode, during, form, lasting, nodesForm, ofNodes } from './row.ts';
+import { anyNode, atNodes, during, form, lasting, nodesForm, ofNodes } from './row.ts';
 import type { Aim, Rows, TimedFault } from './row.ts';
+
+/** What each problem acts on, and the effect by which it hits. */
+const PROBLEMS = {
+  'lying-fsync': { appliesTo: 'synced write', effect: 'lying-fsync' },
+  'torn-write': { appliesTo: 'divisible write', effect: 'torn-write' },
+  'lose-unsynced': { appliesTo: 'node', effect: null },
+  'corrupt-entry': { appliesTo: 'stored bytes', effect: 'damage' },
+  slow: { appliesTo: 'write', effect: 'slow' },
+  full: { appliesTo: 'write', effect: 'full' },
+  failing: { appliesTo: 'write', effect: 'failing' },
+} as const;
 
 export const diskKinds = {
   disk: {
     title: 'disks fake fsync, tear or lose writes, corrupt an entry, slow down, fill up or fail',
     ends: 'the disk is healthy again; damaged or lost data is not restored',
     family: 'disks',
+    appliesTo: ({ problem }: DiskFault) => PROBLEMS[problem].appliesTo,
+    awaits({ problem, nodes }) {
+      const { effect } = PROBLEMS[problem];
+      return effect === null ? null : atNodes(effect, nodes);
+    },
     form: form(
       z
         .strictObject({
@@ -69,6 +86,8 @@ export const diskKinds = {
     title: 'processes are killed, and one of their files gets a flipped bit or is cut short',
     ends: 'they restart with the damaged file',
     family: 'nodes',
+    appliesTo: 'stored bytes',
+    awaits: ({ nodes }) => atNodes('damage', nodes),
     form: nodesForm('corrupt', 'Kills these processes, and damages one file of each.'),
     write: ({ nodes }) => ({ corrupt: nodes }),
     perform: performCorrupt,

@@ -46,6 +46,7 @@ export const errorReplyKinds = {
     title: 'requests to HTTP servers, Redis or Postgres get errors, and their connections live',
     ends: 'the servers answer as usual',
     family: 'messages',
+    appliesTo: 'request',
     form: form(schema, 'nodes', (value) => {
       const given = 'nodes' in value ? value : { nodes: value };
       return { kind: 'error-reply', ...given } as ErrorReplyFault;

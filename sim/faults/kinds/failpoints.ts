@@ -33,6 +33,7 @@ export const failpointKinds = {
     title: 'a program is killed or loses power before a file call, or that call stalls or fails',
     ends: 'the program restarts, or the call goes on',
     family: 'disks',
+    appliesTo: 'file call',
     form: form(schema, 'nodes', ({ within, ...value }) => ({
       kind: 'failpoint',
       ...value,

@@ -9,7 +9,7 @@ import {
   probability,
 } from '../../support/values/index.ts';
 import type { MessageFault } from '../fault.ts';
-import { endLinkFaults, performLinkFault } from '../effects/links.ts';
+import { endLinkFaults, performLinkFault, linkRuleName } from '../effects/links.ts';
 import { linkFaultsEnd, list, ms, percent } from '../format.ts';
 import { during, form, lasting, type Rows, type WrittenStep } from './row.ts';
 
@@ -36,6 +36,7 @@ const onLinks = (value: Share) => ({
 const linkFault = {
   ends: 'the links return to their configured behaviour',
   family: 'messages',
+  awaits: (fault: MessageFault) => [{ effect: 'rule', place: linkRuleName(fault) }] as const,
   perform: performLinkFault,
   end: { perform: endLinkFaults, text: () => linkFaultsEnd },
 } as const;
@@ -43,6 +44,7 @@ const linkFault = {
 export const linkKinds = {
   loss: {
     ...linkFault,
+    appliesTo: 'link',
     title: 'a fraction of the messages is lost',
     form: form(
       shareOnLinks('is lost').describe(
@@ -64,6 +66,7 @@ export const linkKinds = {
   },
   duplicate: {
     ...linkFault,
+    appliesTo: 'datagram',
     title: 'a fraction of the messages is duplicated',
     form: form(
       shareOnLinks('arrives twice').describe('Delivers messages twice: 0.05, or with `between`.'),
@@ -80,6 +83,7 @@ export const linkKinds = {
   },
   delay: {
     ...linkFault,
+    appliesTo: 'link',
     title: 'each message is delayed by a random amount',
     form: form(
       z
@@ -128,6 +132,7 @@ export const linkKinds = {
   },
   reorder: {
     ...linkFault,
+    appliesTo: 'link',
     title: 'a fraction of the messages is held back and overtaken by later ones',
     form: form(
       z
@@ -153,6 +158,7 @@ export const linkKinds = {
   },
   'replay-old': {
     ...linkFault,
+    appliesTo: 'unordered datagram',
     title: 'a fraction of the messages is delivered again much later',
     form: form(
       shareOnLinks('is delivered again much later').describe(

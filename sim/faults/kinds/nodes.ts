@@ -17,6 +17,7 @@ import { placeText } from '../failpoint.ts';
 import {
   anyNode,
   asVerb,
+  atNodes,
   during,
   forGood,
   form,
@@ -34,6 +35,7 @@ export const nodeKinds = {
     title: 'nodes lose power, and with it all data that is not synced to disk',
     ends: 'they restart',
     family: 'nodes',
+    appliesTo: 'node',
     form: nodesForm('crash', 'These nodes lose power, and with it their unsynced writes.'),
     write: asVerb,
     perform: performCrash,
@@ -49,6 +51,7 @@ export const nodeKinds = {
     title: 'processes get SIGKILL; their machines keep written data and reset connections',
     ends: 'they restart',
     family: 'nodes',
+    appliesTo: 'node',
     form: nodesForm(
       'kill',
       'Sends SIGKILL to these processes. Their machines keep written data and reset connections.',
@@ -67,6 +70,7 @@ export const nodeKinds = {
     title: 'processes get SIGTERM, and SIGKILL after the grace period',
     ends: 'they restart',
     family: 'nodes',
+    appliesTo: 'node',
     form: form(
       z
         .union([
@@ -114,6 +118,7 @@ export const nodeKinds = {
     title: 'processes are killed and start at once with the next version of their program',
     ends: null,
     family: 'nodes',
+    appliesTo: 'version',
     form: nodesForm(
       'upgrade',
       'These processes are killed and start at once with the next version of their program.',
@@ -129,6 +134,7 @@ export const nodeKinds = {
     title: 'nodes that are down start from their disks',
     ends: null,
     family: 'nodes',
+    appliesTo: 'node',
     form: nodesForm('restart', 'Restarts these nodes from their disks, if they are down.'),
     write: asVerb,
     perform: performRestart,
@@ -139,6 +145,7 @@ export const nodeKinds = {
     title: 'nodes crash and lose their disks (amnesia)',
     ends: 'they restart with empty disks',
     family: 'nodes',
+    appliesTo: 'node',
     form: nodesForm('wipe', 'These nodes stop, and their disks are empty afterwards (amnesia).'),
     write: asVerb,
     perform: performWipe,
@@ -151,6 +158,7 @@ export const nodeKinds = {
     title: 'machines are lost with their disks, and do not return',
     ends: 'empty machines replace them',
     family: 'nodes',
+    appliesTo: 'node',
     form: nodesForm('destroy', 'These machines never return. With `for`, empty ones replace them.'),
     write: asVerb,
     perform: performDestroy,
@@ -163,6 +171,8 @@ export const nodeKinds = {
     title: 'nodes are paused; their messages and timers wait',
     ends: 'they resume and handle the waiting events in order',
     family: 'nodes',
+    appliesTo: 'event',
+    awaits: ({ nodes }) => atNodes('wait', nodes),
     form: nodesForm('pause', 'Pauses these nodes. Their messages and timers wait.'),
     write: asVerb,
     perform: performPause,
@@ -177,6 +187,7 @@ export const nodeKinds = {
     title: 'paused nodes resume and handle the waiting events in order',
     ends: null,
     family: 'nodes',
+    appliesTo: 'node',
     form: nodesForm('resume', 'Resumes these nodes, if they are paused.'),
     write: asVerb,
     perform: performResume,

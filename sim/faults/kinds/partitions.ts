@@ -3,7 +3,7 @@ import { z } from 'zod';
 import type { World } from '../../engine/index.ts';
 import { duration, formatDuration, nodeRef, nodeRefs } from '../../support/values/index.ts';
 import type { PartitionFault } from '../fault.ts';
-import { endPartitions, performPartition } from '../effects/partitions.ts';
+import { endPartitions, partitionName, performPartition } from '../effects/partitions.ts';
 import type { ResolvedPartition } from '../shapes.ts';
 import { list, ms, networkHeals, verb } from '../format.ts';
 import { asVerb, during, form, type Rows } from './row.ts';
@@ -17,6 +17,9 @@ const yes = z.literal(true, { error: 'expected true: this fault has no parameter
 const partition = {
   ends: 'the partition heals',
   family: 'partitions',
+  appliesTo: 'link',
+  awaits: (fault: PartitionFault) =>
+    [{ effect: 'rule', place: partitionName(fault as ResolvedPartition) }] as const,
   perform: performPartition,
   end: {
     // The fault to end already has its shape chosen and its names resolved.

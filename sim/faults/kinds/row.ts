@@ -1,9 +1,10 @@
 /** A row defines one kind of fault. This file has its type, and helpers to build rows. */
 import type { z } from 'zod';
-import type { World } from '../../engine/index.ts';
+import type { Mark, World } from '../../engine/index.ts';
 import { nodeRefs } from '../../support/values/index.ts';
 import type { Fault, FaultKind, HealFault, NodeRef, ReleasedFault } from '../fault.ts';
 import type { Performed } from '../performed.ts';
+import type { TargetName } from '../targets.ts';
 import { list, verb } from '../format.ts';
 
 export interface Row<F extends Fault = Fault> {
@@ -13,6 +14,13 @@ export interface Row<F extends Fault = Fault> {
   readonly ends: string | null;
   /** Null if it is harmless. */
   readonly family: Family | null;
+  /** What it acts on, and so which nodes and links it applies to. */
+  readonly appliesTo: TargetName | ((fault: never) => TargetName);
+  /**
+   * The effects of which one has to occur while the performed fault lasts, or it has hit nothing.
+   * Absent or null if performing it is its effect.
+   */
+  awaits?(fault: F): readonly Mark[] | null;
   /** Its syntax in a scenario. Null if only `for`, a step or a search creates it. */
   readonly form: FaultForm | null;
   /** As a step of a schedule: the inverse of `form`. */
@@ -114,6 +122,11 @@ export interface Lasting {
 
 export function lasting(fault: Fault, leastUs: number, mostUs: number): Lasting {
   return { fault, leastUs, mostUs };
+}
+
+/** For `awaits`. */
+export function atNodes(effect: Mark['effect'], nodes: readonly string[]): Mark[] {
+  return nodes.map((place) => ({ effect, place }));
 }
 
 export const anyNode = { nodes: ['{any}'] } as const;

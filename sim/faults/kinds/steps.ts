@@ -16,6 +16,7 @@ export const stepKinds = {
     title: 'ends one family of faults, or all faults',
     ends: null,
     family: null,
+    appliesTo: 'node',
     form: form(
       z
         .enum(['all', 'partitions', 'messages', 'nodes', 'clocks', 'disks', 'byzantine', 'liars'])
@@ -32,6 +33,7 @@ export const stepKinds = {
     title: 'a node receives a scripted client request',
     ends: null,
     family: null,
+    appliesTo: 'node',
     form: form(
       z
         .object({
@@ -67,6 +69,7 @@ export const stepKinds = {
     title: 'one message in flight is lost',
     ends: null,
     family: 'messages',
+    appliesTo: 'link',
     form: null,
     write: (fault) => `drop ${fault.message}`,
     perform: performLose,
@@ -76,6 +79,8 @@ export const stepKinds = {
     title: 'one message in flight is duplicated',
     ends: null,
     family: 'messages',
+    appliesTo: 'message in flight',
+    awaits: () => [{ effect: 'copy', place: '' }],
     form: null,
     write: (fault) => `duplicate ${fault.message}`,
     perform: performRepeat,
@@ -86,6 +91,7 @@ export const stepKinds = {
     title: 'one timer runs out early',
     ends: null,
     family: 'clocks',
+    appliesTo: 'node',
     form: null,
     write: ({ node, timer }) => `expire ${node} ${timer}`,
     perform: performExpire,

@@ -20,12 +20,14 @@ import {
 } from './row.ts';
 import { stepKinds } from './steps.ts';
 import { admit, noteIfStranded } from '../within-bounds.ts';
+import { targets, type Target } from '../targets.ts';
 import { BEYOND_BOUNDS } from '../performed.ts';
 
 const end: Rows['end'] & { readonly form: null } = {
   title: 'ends one earlier fault',
   ends: null,
   family: null,
+  appliesTo: 'node',
   form: null,
   write: ({ what }) => `heal ${familyOf(what)}`,
   perform(world, done) {
@@ -61,6 +63,12 @@ export function rowOf(kind: string): Row | undefined {
 
 export function familyOf(kind: string): Family | null {
   return rowOf(kind)?.family ?? null;
+}
+
+export function targetOf(fault: Fault): Target {
+  const { appliesTo } = rowOf(fault.kind) as Row;
+  // A row receives only faults of its own kind.
+  return targets[typeof appliesTo === 'string' ? appliesTo : appliesTo(fault as never)];
 }
 
 export function kindsWith(isMeant: (row: Row) => boolean): FaultKind[] {

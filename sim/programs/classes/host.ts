@@ -1,5 +1,6 @@
 /** The `host` of one node: its messages, calls and writes. */
 import { contentHash, hex32, type Effects, type NodeId, type Plain } from '../../engine/index.ts';
+import type { HitEffects } from '../../engine/index.ts';
 import { asHost, type Timer, type Timers } from '../node/index.ts';
 import { currentFrames, UNHANDLED_TIMEOUT } from './errors.ts';
 import { bodyOf, envelopeOf, replyTo, typeOf, type Envelope } from './messages.ts';
@@ -12,7 +13,8 @@ const DEFAULT_TIMEOUT_MS = 1000;
 /** The code of the error with which a write fails. */
 export const WRITE_ERROR = 'EIO';
 
-export type Signer = Pick<Effects<Envelope, string>, 'sign' | 'verify' | 'diskRefusal'>;
+export type Signer = Pick<Effects<Envelope, string>, 'sign' | 'verify' | 'diskRefusal'> &
+  HitEffects;
 
 /** The node, as its host needs it. */
 export interface Owner {
@@ -170,7 +172,7 @@ export class HostPorts {
 
   /** Returns the error of a disk that fails. A full one only makes the write wait. */
   private write(value: unknown, resume: (() => void) | null): Error | null {
-    if (this.owner.recorded('host.disk.write', (signer) => signer.diskRefusal?.() === 'failing')) {
+    if (this.owner.recorded('host.disk.write', refusesWrite)) {
       this.hasFailedWrite = true;
       return systemError(WRITE_ERROR, `${WRITE_ERROR}: i/o error, write`);
     }
@@ -204,4 +206,10 @@ function systemError(code: string, text: string): Error {
   const error = Object.assign(new Error(text), { code });
   Error.stackTraceLimit = stackTraceLimit;
   return error;
+}
+
+function refusesWrite(signer: Signer): boolean {
+  const isFailing = signer.diskRefusal?.() === 'failing';
+  if (isFailing) signer.noteHit?.('failing');
+  return isFailing;
 }

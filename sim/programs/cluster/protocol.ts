@@ -1,7 +1,7 @@
 /** Runs programs as a protocol of the engine. Each node runs one, and its id is its host name. */
 import type { AnyMessage, AnyProtocol, Effects, NodeId } from '../../engine/index.ts';
 import type { ExitEffects, FileEffects, Plain, PowerLoss, WorldView } from '../../engine/index.ts';
-import type { ErrorEffects, KnownEffects } from '../../engine/index.ts';
+import type { ErrorEffects, HitEffects, KnownEffects } from '../../engine/index.ts';
 import type { MachinePlan } from '../../scenario/index.ts';
 import { losePower, momentOf, needsReset, Operations, planFor, tcp } from '../machine/index.ts';
 import { StoredDisk, type Datagram, type End, type Executable } from '../machine/index.ts';
@@ -106,6 +106,7 @@ type Timer = 'wake' | 'restart' | 'retransmit' | 'begin' | 'launch' | 'quiet' | 
 type Actions = Effects<Message, Timer> &
   FileEffects &
   ErrorEffects &
+  HitEffects &
   KnownEffects &
   ExitEffects & { readonly hasIntactStreams?: boolean; keysUnderWay?(): readonly string[] };
 
@@ -347,6 +348,9 @@ function take(state: ProgramState, input: Input, effects: Actions, isCall = fals
   const outputs = takeSurviving(state, passed, moment, effects);
   effects.showTick?.({ life, index: life.version - 1, input, outputs } satisfies ShownTick);
   effects.addWork?.(workOfStep(life, input, outputs));
+  for (const [effect, place] of outputs.hits ?? []) effects.noteHit?.(effect, place);
+  if (outputs.hasDiskError && moment.diskError !== null)
+    effects.noteHit?.(moment.diskError === 'EIO' ? 'failing' : 'full');
   const { wakeAt, end, harsh, logs, fileCalls } = outputs;
   const { said: lines, shown, notes } = readReports(state, outputs, effects.self);
   if (effects.isStarting === true) noteStartLines(state, lines);

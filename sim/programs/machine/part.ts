@@ -1,5 +1,5 @@
 /** The plain data that programs exchange with each other and with the simulator. */
-import type { LogEvent, NodeId, Plain } from '../../engine/index.ts';
+import type { LogEvent, Mark, NodeId, Plain } from '../../engine/index.ts';
 import type { RareBehaviour } from '../../scenario/index.ts';
 import type { OrderedCall } from './call-order.ts';
 import type { Answer } from './answers.ts';
@@ -134,6 +134,8 @@ export interface World {
   report?(report: Report): void;
   /** A lookup has failed, because the cluster has no such host. */
   lacksHost?(hostname: string): void;
+  /** A fault of the disk or of DNS has changed the result of a call. */
+  noteHit?(effect: Mark['effect'], place?: string): void;
   /** A handler of the process has received an uncaught error, which has this stack. */
   swallow?(stack: string): void;
   noteUncaught?(uncaught: Uncaught): void;

@@ -1,6 +1,6 @@
 /** A tick: one input of a process, the moment at which it arrives, and the outputs it causes. */
 import type { AnyMessage, DnsView, Effects, LogEvent, NodeId, Plain } from '../../engine/index.ts';
-import type { ErrorPlan, Failpoint, FileEffects } from '../../engine/index.ts';
+import type { ErrorPlan, Failpoint, FileEffects, Mark } from '../../engine/index.ts';
 import type { Answer } from './answers.ts';
 import { MOST_ORDERED_CALLS, type OrderedCall } from './call-order.ts';
 import type { FileCalls } from './disk/file-calls.ts';
@@ -162,6 +162,8 @@ export class Outputs implements World {
   failedRequests: FailedRequests | undefined;
   /** A fault of the disk has failed a call of a Linux process. */
   hasDiskError = false;
+  /** The faults that have changed the results of its calls. The default place is its node. */
+  hits?: (readonly [effect: Mark['effect'], place: string | undefined])[];
   /** A failpoint has stopped it in the middle of the tick. The fault's event follows. */
   haltedBy: 'kill' | 'crash' | null = null;
   /** Since it started, it has waited only for the disk or for its processor. */
@@ -226,6 +228,9 @@ export class Outputs implements World {
   }
   lacksHost(hostname: string): void {
     this.unknownHosts = [...(this.unknownHosts ?? []), hostname];
+  }
+  noteHit(effect: Mark['effect'], place?: string): void {
+    (this.hits ??= []).push([effect, place]);
   }
   noteAnswer(answer: Answer): void {
     (this.answers ??= []).push(answer);

@@ -10,7 +10,7 @@ import {
   type WorldConfig,
 } from '../../engine/index.ts';
 import { createAdversary, performFault, withTimeline } from '../../faults/index.ts';
-import type { ReleasedFault } from '../../faults/index.ts';
+import type { Fault, ReleasedFault } from '../../faults/index.ts';
 import { Recorder } from '../../history/index.ts';
 import type { Catalogue, ProtocolEntry } from '../catalogue.ts';
 import { clientsOf } from './clients.ts';
@@ -19,6 +19,7 @@ import { liarsIn, mayLie } from '../byzantine.ts';
 import { namesLosses } from '../fault-model.ts';
 import { peersOf } from '../peers.ts';
 import type { Names } from '../schema/nodes.ts';
+import { hostNames } from '../schema/programs.ts';
 import type { Scenario } from '../schema/scenario.ts';
 import { ppm } from '../../support/values/index.ts';
 import { initialOf } from './initial.ts';
@@ -72,7 +73,7 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
   const protocolOptions = entry.options(scenario.options, factsOf(scenario), scenario.mutants);
   const client =
     entry.client?.(protocolOptions, bugs) ?? protocol.client ?? catalogue.defaultClient;
-  const steps = stepsOf(scenario, entry);
+  const steps = stepsOf(scenario, entry.hosts);
   const checked = invariantsOf(scenario, entry, catalogue);
   const director =
     withTimeline(directorOf(scenario), drawnTimeline({ scenario, entry }, seed)) ??
@@ -244,7 +245,16 @@ function invariantsOf(
   return { invariants, skipped: [...(scenario.skip ?? []), ...leftOut.map(({ id }) => id)] };
 }
 
-function stepsOf(scenario: Scenario, { hosts }: ProtocolEntry): ScriptStep[] {
+/** The faults that the steps of a valid schedule inject. */
+export function scheduledFaults(scenario: Scenario): Fault[] {
+  const hosts = scenario.programs && hostNames(scenario.programs);
+  return stepsOf(scenario, hosts).flatMap((step): Fault[] => {
+    if (step.type === 'duplicate') return [{ kind: 'repeat', message: step.event }];
+    return step.type === 'fault' ? [step.fault] : [];
+  });
+}
+
+function stepsOf(scenario: Scenario, hosts: ProtocolEntry['hosts']): ScriptStep[] {
   const names: Names = {
     nodes: scenario.cluster_config.nodes,
     hosts,

@@ -1,6 +1,7 @@
 /** The table of advice, with one row for each code. `row.ts` explains a row. */
 import type { Code } from '../../../sim/reasons/index.ts';
 import { ofFaults } from './faults.ts';
+import { ofHits } from './hits.ts';
 import { ofPrograms } from './programs.ts';
 import type { Advice, Case } from './row.ts';
 import { ofRules } from './rules.ts';
@@ -10,6 +11,7 @@ import { ofWorkloads } from './workloads.ts';
 
 export const advice: Advice = {
   ...ofFaults,
+  ...ofHits,
   ...ofPrograms,
   ...ofRules,
   ...ofSearches,

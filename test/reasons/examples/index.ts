@@ -1,6 +1,7 @@
 /** The examples that need only Node. */
 import type { Examples } from '../example.ts';
 import { ofEntryPoints } from './entry-points.ts';
+import { ofHits } from './hits.ts';
 import { ofModules } from './modules.ts';
 import { ofPrograms } from './programs.ts';
 import { ofRaft } from './raft.ts';
@@ -9,6 +10,7 @@ import { ofScenarios } from './scenarios.ts';
 
 export const examples: Examples = {
   ...ofScenarios,
+  ...ofHits,
   ...ofModules,
   ...ofPrograms,
   ...ofRaft,

@@ -37,7 +37,7 @@ export function answer(network: Network, query: Buffer): Buffer | null {
 function recordsOf(network: Network, name: string, type: number): number[][] | number {
   const [, reversed] = /^((?:\d+\.){4})in-addr\.arpa$/i.exec(name) ?? [];
   if (reversed !== undefined) {
-    if (network.dns?.fails === true) return CODE.SERVFAIL;
+    if (tcp.lookupFails(network)) return CODE.SERVFAIL;
     const node = tcp.ownerOf(reversed.split('.').reverse().slice(1).join('.'), network);
     if (node === null) return CODE.NXDOMAIN;
     const labels = node.split('.').flatMap((label) => [label.length, ...Buffer.from(label)]);

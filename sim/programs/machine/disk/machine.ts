@@ -1,5 +1,5 @@
 /** What happens to a node's disk at a start and at a power cut, while no program runs. */
-import type { Effects, AnyMessage, PowerLoss } from '../../../engine/index.ts';
+import type { Effects, AnyMessage, HitEffects, PowerLoss } from '../../../engine/index.ts';
 import { Harsh, type HostPlan } from '../harsh.ts';
 import { silentWorld, type HarshReport } from '../part.ts';
 import type { Disk } from './disk.ts';
@@ -35,7 +35,7 @@ interface Cached {
 export function losePower(
   { written, waiting, plan }: Cached,
   { isTorn, isLying, durable, syncedAtStart }: PowerLoss<{ readonly disk: StoredDisk }>,
-  effects: Effects<AnyMessage, string>,
+  effects: Effects<AnyMessage, string> & HitEffects,
 ): StoredDisk {
   const seed = effects.choose(0x1_0000_0000);
   const reportHarsh = (report: HarshReport | Pick<Required<HarshReport>, 'rare'>) =>
@@ -49,7 +49,7 @@ export function losePower(
   const reached = waiting[harsh.isOn('partial_write_back') ? draw(waiting.length) : 0] ?? written;
   const cached = isLying ? (durable?.disk ?? new StoredDisk()).disk : reached;
   const before = syncedAtStart ? withEarlierSync(cached, syncedAtStart as Disk) : cached;
-  const { disk, losses, rare } = afterPowerCut(before, {
+  const { disk, losses, rare, hasPartialFile } = afterPowerCut(before, {
     now: effects.monotonic?.() ?? effects.now(),
     isTorn,
     isExt4: harsh.isOn('linux'),
@@ -57,6 +57,7 @@ export function losePower(
     survivor: (odds) => harsh.occasion('partial_write_back', odds),
   });
   for (const one of rare) reportHarsh({ rare: one });
+  if (isTorn && hasPartialFile) effects.noteHit?.('torn-write');
   const lie = isLying ? ['has lost what it wrote after the last sync that did not lie'] : [];
   return new StoredDisk(disk, [...lie, ...losses]);
 }

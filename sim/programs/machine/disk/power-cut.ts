@@ -33,6 +33,8 @@ export interface Aftermath {
   readonly losses: readonly string[];
   /** The losses that ext4 would not have had. */
   readonly rare: readonly RareBehaviour[];
+  /** Some file has kept a part of its unsynced writes. */
+  readonly hasPartialFile: boolean;
 }
 
 export function afterPowerCut(before: Disk, cut: PowerCut): Aftermath {
@@ -55,6 +57,7 @@ export function afterPowerCut(before: Disk, cut: PowerCut): Aftermath {
   const emptied = emptyMemory(disk);
   const paths = pathsOf(disk);
   const losses: string[] = [];
+  let hasPartialFile = false;
   const lostPaths = changedPaths(pathsBefore, paths);
   for (const [path, inode] of paths) {
     let outcome = files.get(inode.number);
@@ -65,6 +68,7 @@ export function afterPowerCut(before: Disk, cut: PowerCut): Aftermath {
       updateInode(disk, inode.number, { data: cleanData(flushed) });
     } else if (flushed !== null) rare.push({ code: 'rename-before-data', path });
     const loss = lossText(outcome);
+    hasPartialFile ||= loss !== null && !isAsSynced(outcome);
     outcome.survivor?.report(
       loss === null
         ? `the unsynced writes to ${path} reached the disk`
@@ -77,7 +81,8 @@ export function afterPowerCut(before: Disk, cut: PowerCut): Aftermath {
   // A story shows only the first few.
   if (lostNames.length > 0) losses.unshift(lostNamesText(lostNames));
   record(disk, `power cut ${lostNames.join()}`);
-  return { disk: { ...rebuilt(disk, paths), lostPaths }, losses: [...losses, ...emptied], rare };
+  const after = { ...rebuilt(disk, paths), lostPaths };
+  return { disk: after, losses: [...losses, ...emptied], rare, hasPartialFile };
 }
 
 type Paths = ReturnType<typeof pathsOf>;
@@ -132,6 +137,11 @@ function keepSomeNames(disk: Disk, cut: PowerCut): void {
     survivor.report(`the ${change.text} reached the disk without a sync of its directory`);
     commitNames(disk, [number]);
   }
+}
+
+function isAsSynced({ data, left }: FileOutcome): boolean {
+  const synced = data.durable.content;
+  return left.size === synced.size && differingRanges(synced, left).length === 0;
 }
 
 /** Returns null if nothing was lost. */

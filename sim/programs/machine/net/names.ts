@@ -1,7 +1,7 @@
 /** Resolves names to addresses and back, for both runtimes. A node's name is its host name. */
 import { isIP } from 'node:net';
 import type { DnsView, NodeId } from '../../../engine/index.ts';
-import type { Syn } from '../part.ts';
+import type { Syn, World } from '../part.ts';
 import { ANY, ANY_4, findListener, OWN } from './ports.ts';
 
 const LOOPBACK = '127.0.0.1';
@@ -33,6 +33,7 @@ export interface Site {
   readonly id: NodeId;
   readonly dns: DnsView | null;
   readonly startOptions: { readonly hosts: Hosts };
+  readonly world?: Pick<World, 'noteHit'>;
   random32(): number;
 }
 
@@ -58,8 +59,12 @@ export function lookUp(host: string, site: Site): readonly string[] | LookupFail
   const name = host.toLowerCase().replace(/\.$/, '');
   const local = name === id.toLowerCase() ? [ownAddress(site)] : HOSTS_FILE.get(name);
   if (local !== undefined) return local;
-  if (dns?.fails === true) return 'EAI_AGAIN';
-  const target = (one: string) => dns?.aliases.find(([alias]) => alias.toLowerCase() === one)?.[1];
+  if (lookupFails(site)) return 'EAI_AGAIN';
+  const target = (one: string): string | undefined => {
+    const [alias, node] = dns?.aliases.find(([other]) => other.toLowerCase() === one) ?? [];
+    if (alias !== node) site.world?.noteHit?.('alias', alias);
+    return node;
+  };
   const address = addressOf(target(name) ?? name, site);
   if (address !== null) return [address];
   const nodes = site.startOptions.hosts.nodesNamed?.(name) ?? [];
@@ -68,6 +73,12 @@ export function lookUp(host: string, site: Site): readonly string[] | LookupFail
   const first = nodes.length === 1 ? 0 : site.random32() % nodes.length;
   const rotated = [...nodes.slice(first), ...nodes.slice(0, first)];
   return rotated.map((node) => addressOf(target(node.toLowerCase()) ?? node, site) as string);
+}
+
+/** Call it once a query goes to the name server. Returns whether a fault makes that query fail. */
+export function lookupFails({ dns, world }: Site): boolean {
+  if (dns?.fails === true) world?.noteHit?.('failed-lookup');
+  return dns?.fails === true;
 }
 
 /** A node's current address. Each `new-address` fault increments its second octet. */

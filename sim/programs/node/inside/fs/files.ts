@@ -16,7 +16,7 @@ import { SYNC_FLAGS, type Transfer } from './arguments.ts';
 import { deviceInode, devices, type Device } from './devices.ts';
 import { fileError } from './errors.ts';
 import { failsAt, noteFile, reach } from './failpoints.ts';
-import { contentOf, countOpen, create, expectSpace, locate, now } from './tree.ts';
+import { contentOf, diskFaultError, countOpen, create, expectSpace, locate, now } from './tree.ts';
 import { ownMap, withUmask } from './tree.ts';
 import { reportChange } from './watchers.ts';
 
@@ -99,7 +99,7 @@ export function read(descriptor: number, { bytes, position }: Transfer): number 
   if (file.device !== undefined) return file.device.read(bytes);
   if (inode.kind === 'directory') throw fileError('EISDIR', 'read');
   // Disk faults do not affect the files that ship with the program.
-  if (running().diskError === 'EIO' && inode.shipped === null) throw fileError('EIO', 'read');
+  if (running().diskError === 'EIO' && inode.shipped === null) throw diskFaultError('EIO', 'read');
   if (inode.shipped === null) reach('read', file.path);
   const content = contentOf(inode);
   const from = position ?? file.position;
@@ -187,6 +187,7 @@ export function sync(descriptor: number, syscall: string, done: (() => void) | n
     updateInode(it.disk, number, { data: withFailedSync(writtenBack(data, it.steady)) });
     record(it.disk, 'failed sync');
   }
+  if (it.diskError === 'EIO') throw diskFaultError('EIO', syscall);
   if (fails) throw fileError('EIO', syscall);
   it.syncs.begin(number, { isStrict, isDataOnly: syscall === 'fdatasync' }, done);
   noteFile({ kind: 'sync', path: pathBehind(descriptor), isBlocking: done === null });

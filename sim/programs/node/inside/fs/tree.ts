@@ -121,7 +121,13 @@ export function contentOf({ kind, shipped, data }: Inode): Content {
 export function expectSpace(syscall: string, needsBlock: boolean, path?: string): void {
   const { diskError } = running();
   if (diskError === 'EIO' || (diskError !== null && needsBlock))
-    throw fileError(diskError, syscall, path);
+    throw diskFaultError(diskError, syscall, path);
+}
+
+/** The error of a call that a full or failing disk refuses. */
+export function diskFaultError(code: 'EIO' | 'ENOSPC', syscall: string, path?: string): Error {
+  running().world.noteHit?.(code === 'EIO' ? 'failing' : 'full');
+  return fileError(code, syscall, path);
 }
 
 export function create(place: Place, kind: Kind, fields: Partial<Inode>): number {

@@ -5,7 +5,7 @@ import { promisify } from 'node:util';
 import { expectHints, expectOptions, expectPort, familyNumber } from '../net/arguments.ts';
 import type { Options as Connecting } from '../net/arguments.ts';
 import { lookupError, addressesOf } from '../net/errors.ts';
-import { isLoopback, lookUp, ownerOf } from '../../../machine/net/names.ts';
+import { isLoopback, lookUp, lookupFails, ownerOf } from '../../../machine/net/names.ts';
 import { perProcess } from '../overlay.ts';
 import { advise } from '../refusal.ts';
 import { expectType, missing, wrongType, wrongValue } from '../wrong-argument.ts';
@@ -40,7 +40,7 @@ function query(name: string, record: string): string {
 
 function nameOf(address: string, syscall: string): string {
   if (isLoopback(address)) return 'localhost';
-  const fails = running().dns?.fails === true;
+  const fails = lookupFails(running());
   const name = fails ? null : ownerOf(address, running());
   if (name === null) throw lookupError(fails ? 'EAI_AGAIN' : 'ENOTFOUND', address, syscall);
   return name;

@@ -1,0 +1,18 @@
+/** The code about faults that were injected in vain. */
+import { MORE_RUNS } from '../remedies.ts';
+import type { Row } from '../row.ts';
+
+export const hitRows = {
+  'fault-hit-nothing': {
+    message: ['the fault {kind} hit nothing: it needs {needs}'],
+    remedies: [
+      { text: 'use {advice}', with: ['otherKind'] },
+      { text: 'give it another time or more of it', with: ['entryMayHit'] },
+      { ...MORE_RUNS, with: ['drawnKindMayHit', 'runBudget'] },
+      'remove it',
+    ],
+    isGap: true,
+    isSymptom: true,
+    since: '0.14.0',
+  },
+} as const satisfies Record<string, Row>;
