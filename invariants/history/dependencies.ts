@@ -59,13 +59,15 @@ export interface ReadRules {
    * committed value.
    */
   readonly isRepeatable?: boolean;
+  /** Whether a read may return any written value. It then depends on no writer. */
+  readonly isDirty?: boolean;
 }
 
 /** O(n). A crashed operation is included only if another one read from it. */
 export function dependenciesOf(
   history: History,
   model: Model | null,
-  { initial = model?.initialValue ?? null, isRepeatable = true }: ReadRules = {},
+  { initial = model?.initialValue ?? null, isRepeatable = true, isDirty = false }: ReadRules = {},
 ): Dependencies {
   const appends = ({ input }: History[number]) =>
     (input as TransactionInput).ops.some(([f]) => f === 'append');
@@ -93,7 +95,7 @@ export function dependenciesOf(
       values.set(step.value, { index, isLast });
     }
   }
-  const known = { history, steps: steps as Step[][], writers, initial: valueKey(initial) };
+  const known = { history, steps: steps as Step[][], writers, initial: valueKey(initial), isDirty };
   return resolve(known, isRepeatable);
 }
 
@@ -134,6 +136,7 @@ interface Known {
   readonly steps: readonly (readonly Step[])[];
   readonly writers: ReadonlyMap<string, ReadonlyMap<unknown, Writer>>;
   readonly initial: unknown;
+  readonly isDirty: boolean;
 }
 
 function resolve(known: Known, isRepeatable: boolean): Dependencies {
@@ -163,7 +166,7 @@ function resolve(known: Known, isRepeatable: boolean): Dependencies {
 
 /** The writer of the value that a step read, as an index into the history, or an anomaly. */
 function sourceOf(
-  { history, steps, writers, initial }: Known,
+  { history, steps, writers, initial, isDirty }: Known,
   index: number,
   place: number,
 ): number | Dependencies {
@@ -175,6 +178,7 @@ function sourceOf(
     if (value === initial) return initialSource;
     return anomaly('thin-air read', [index], `${what}, which no one wrote`);
   }
+  if (isDirty) return index;
   if (writer.index === index) {
     const isLater = list.some(
       (other, at) => at > place && other.kind === 'w' && other.key === key && other.value === value,

@@ -78,18 +78,20 @@ export function checkRwRegister(history: History, options: RwRegisterOptions = {
   return { ...result, anomalies, counterexample: { ...found, because: because(found, question) } };
 }
 
+const allowsDirtyReads = ({ kinds }: Level): boolean => (kinds & edgeKinds.wr) === 0;
+
 function dependenciesAt(history: History, { level, initial }: Question): Dependencies {
   const isRepeatable = (level.kinds & edgeKinds.rw) !== 0;
-  return dependenciesOf(history, null, { initial, isRepeatable });
+  return dependenciesOf(history, null, { initial, isRepeatable, isDirty: allowsDirtyReads(level) });
 }
 
 function byPolygraph(history: History, question: Question, budget: Budget): Decision {
   const { level } = question;
-  // If dirty reads are allowed, only the writes need an order, and one always exists.
-  if ((level.kinds & edgeKinds.wr) === 0) return { verdict: 'valid', configurations: 0 };
   const dependencies = dependenciesAt(history, question);
   if ('outside' in dependencies) return { verdict: 'unknown', configurations: 0 };
   if ('anomaly' in dependencies) return { verdict: 'invalid', configurations: 0 };
+  // Only the writes need an order then, and one always exists.
+  if (allowsDirtyReads(level)) return { verdict: 'valid', configurations: 0 };
   const solution = solve(registerOrders(history, dependencies.nodes, level), budget);
   if (solution.verdict !== 'unknown') return solution;
   const isByCount = solution.configurations >= budget.configurations;

@@ -27,20 +27,14 @@ export interface Level {
   readonly forbids: readonly string[];
 }
 
-const dirty = [
-  'G1a',
-  'G1b',
-  'future-read',
-  'thin-air-read',
-  'incompatible-order',
-  'duplicate-elements',
-  'dirty-update',
-];
+/** No order of the writes, committed or not, gives these reads. */
+const impossible = ['thin-air-read', 'duplicate-elements'];
+const dirty = [...impossible, 'G1a', 'G1b', 'future-read', 'incompatible-order', 'dirty-update'];
 const torn = ['internal', 'lost-update'];
 const { ww, wr, rw, session, realtime, rival } = edgeKinds;
 
 const bases: readonly Omit<Level, 'strength'>[] = [
-  { name: 'read-uncommitted', kinds: ww, toleratesWriteSkew: false, forbids: [] },
+  { name: 'read-uncommitted', kinds: ww, toleratesWriteSkew: false, forbids: impossible },
   { name: 'read-committed', kinds: ww | wr, toleratesWriteSkew: false, forbids: dirty },
   {
     name: 'snapshot-isolation',

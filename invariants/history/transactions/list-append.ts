@@ -221,13 +221,13 @@ function inferKey(
   };
   const writers = order.map((element) => appends.get(valueKey(element))?.index ?? -1);
   const observed = new Set<unknown>(order.map(valueKey));
-  if (observed.size < order.length) {
-    report(
-      'duplicate-elements',
-      [longest.index],
-      `a read of ${showKey(key)} holds an element twice.`,
-    );
-  }
+  const reportDuplicate = (index: number): void =>
+    report('duplicate-elements', [index], `a read of ${showKey(key)} holds an element twice.`);
+  const reportInvented = (index: number, element: Value | undefined): void => {
+    const what = `a transaction read ${show(element)} in ${showKey(key)}`;
+    report('thin-air-read', [index], `${what}, which no one appended.`);
+  };
+  if (observed.size < order.length) reportDuplicate(longest.index);
   for (const [place, element] of order.entries()) {
     const append = appends.get(valueKey(element));
     const before = place === 0 ? undefined : valueKey(order[place - 1] ?? null);
@@ -262,14 +262,16 @@ function inferKey(
         operations,
         `reads of ${showKey(key)} return ${show(order)} and ${show(list)}.`,
       );
+      // Read uncommitted allows that, so the longest read does not speak for this one.
+      if (new Set(list.map(valueKey)).size < list.length) reportDuplicate(index);
+      const invented = list.find((element) => !appends.has(valueKey(element)));
+      if (invented !== undefined) reportInvented(index, invented);
       continue;
     }
     const end = list.length;
     const what = (place: number): string =>
       `a transaction read ${show(order[place])} in ${showKey(key)},`;
-    if (firstUnknown >= 0 && firstUnknown < end) {
-      report('thin-air-read', [index], `${what(firstUnknown)} which no one appended.`);
-    }
+    if (firstUnknown >= 0 && firstUnknown < end) reportInvented(index, order[firstUnknown]);
     if (firstFailed >= 0 && firstFailed < end) {
       const operations = [writers[firstFailed] ?? index, index];
       report('G1a', operations, `${what(firstFailed)} whose transaction failed.`);

@@ -38,6 +38,8 @@ export interface Versions {
 export function versionsOf(history: History): Versions {
   const appends = new Map<string, Map<unknown, number>>();
   const longest = new Map<string, readonly Value[]>();
+  /** By key: the most elements of other transactions that one read has. */
+  const mostSeen = new Map<string, number>();
   const reads: Finding[] = [];
   const appended: (Omit<Finding, 'length'> & { readonly element: unknown })[] = [];
   for (const [index, { input, output, outcome }] of history.entries()) {
@@ -54,10 +56,15 @@ export function versionsOf(history: History): Versions {
       }
       if (f !== 'r' || steps === undefined) continue;
       const list = Array.isArray(value) ? (value as readonly Value[]) : [];
-      if (list.length > (longest.get(key)?.length ?? -1)) longest.set(key, list);
       const mine = own.get(key) ?? [];
       const { length } =
         mine.length === 0 ? list : list.filter((each) => !mine.includes(valueKey(each)));
+      // A transaction's own appends may yet come after those that it has not seen.
+      const more = length - (mostSeen.get(key) ?? -1);
+      if (more > 0 || (more === 0 && list.length > (longest.get(key)?.length ?? 0))) {
+        longest.set(key, list);
+        mostSeen.set(key, length);
+      }
       reads.push({
         finder: index,
         step,
