@@ -2,6 +2,7 @@
 import { type check, checkAndName } from '../../../invariants/history/index.ts';
 import type { CheckResult, Model, TransactionModel } from '../../../invariants/history/index.ts';
 import type { History } from '../../history/index.ts';
+import { fitted } from './vocabulary.ts';
 
 /** The result that Vitest expects from a matcher. */
 interface MatcherResult {
@@ -49,11 +50,13 @@ export const historyMatchers = {
 };
 
 function checkHistory(history: History, model: Checked, consistency: string): MatcherResult {
-  const result = checkAndName(history, model, { consistency });
-  if (result.verdict === 'unknown') {
-    // Neither the assertion nor its negation may pass on an unknown verdict.
-    throw new Error(`It is unknown whether the history is ${consistency}: ${result.exhausted}.`);
-  }
+  // Neither the assertion nor its negation may pass on an unknown verdict.
+  const unknown = (why: string | undefined): Error =>
+    new Error(`It is unknown whether the history is ${consistency}: ${why}.`);
+  const question = fitted(history, model);
+  if (typeof question === 'string') throw unknown(question);
+  const result = checkAndName(...question, { consistency });
+  if (result.verdict === 'unknown') throw unknown(result.exhausted);
   return {
     pass: result.verdict === 'valid',
     message: () =>

@@ -1,7 +1,7 @@
 /**
  * Vitest matchers for runs: `expect(run).toHold()`, `expect(run).toViolate('raft/log-matching')`.
  */
-import type { EndReason, Violation } from '../../engine/index.ts';
+import { handlersDoNotThrow, type EndReason, type Violation } from '../../engine/index.ts';
 import { GeneratedScenario } from './generated.ts';
 import { blamedIn, runContextOf } from './holds.ts';
 import { Schedule } from './schedule.ts';
@@ -42,8 +42,7 @@ export const runMatchers = {
     const run = failing ?? value;
     const pass = failing === null && !isCutShort(run);
     // A fix may remove the occasion of a check: a program that never exits need not come back.
-    if (pass && isUntested(run, invariant))
-      console.warn(`warning: ${invariant} is not violated, but the run did not test it`);
+    if (pass) warnIfUntested(run, invariant);
     return {
       pass,
       message: () => {
@@ -57,6 +56,7 @@ export const runMatchers = {
     if (isOwn(value)) runContextOf(value).use.hasReadViolation = true;
     const run = failingIn(value, invariant) ?? value;
     const pass = isViolated(run, invariant);
+    if (!pass) warnIfUntested(run, invariant);
     return {
       pass,
       message: () => failureMessage(run, `${invariant ?? 'an invariant'} ${to(pass)} be violated`),
@@ -78,12 +78,20 @@ function isViolated({ violation }: Ended, invariant?: string): boolean {
   return violation !== null && (invariant === undefined || violation.invariant === invariant);
 }
 
-function isUntested(value: Ended, invariant?: string): boolean {
+function warnIfUntested(run: Ended, invariant?: string): void {
+  if (invariant === undefined || !isUntested(run, invariant)) return;
+  console.warn(`warning: ${invariant} is not violated, but the run did not test it`);
+}
+
+function isUntested(value: Ended, invariant: string): boolean {
   const { verdicts, run, violation } = value;
   // `holds` has gone on past this violation, so the verdicts are those of a shorter run.
   if (violation !== null && isOwn(value)) return false;
   const all = verdicts ?? run?.verdicts ?? [];
-  return all.some(({ id, outcome }) => id === invariant && outcome === 'unknown');
+  const verdict = all.find(({ id }) => id === invariant);
+  if (verdict !== undefined) return verdict.outcome === 'unknown';
+  // `holds` itself tells of an id that is misspelt or not checked.
+  return !isOwn(value) && all.length > 0 && invariant !== handlersDoNotThrow.id;
 }
 
 /**
