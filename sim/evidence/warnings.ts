@@ -6,6 +6,7 @@ import { entriesOf, PROGRESS_AFTER_LIES, type FaultName } from '../faults/index.
 import { faultModelOf, USUAL_FAULTS, type Scenario } from '../scenario/index.ts';
 import { fewDecisionsGaps } from './class-activity.ts';
 import { backlogWarnings } from './backlog.ts';
+import { blindCheckGaps } from './blind-checks.ts';
 import { faultsIn } from './injected.ts';
 import { idleFaultWarnings } from './idle-faults.ts';
 import { featuresOf } from './features.ts';
@@ -76,6 +77,7 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
     ),
     ...lieWarnings(scenario, tally),
     ...backlogWarnings(tally),
+    ...blindCheckGaps(tally),
     ...slowPackageWarnings(tally),
     ...undecidedRestarts(scenario, tally),
     ...namesIn(tally, 'ended-early').map((invariant) =>

@@ -1,4 +1,5 @@
 /** The row of every code. The manual lists them. */
+import { blindRows } from './codes/blind.ts';
 import { earlierRows } from './codes/earlier.ts';
 import { faultRows } from './codes/faults.ts';
 import { hitRows } from './codes/hits.ts';
@@ -15,6 +16,7 @@ import { workloadRows } from './codes/workloads.ts';
 import type { Row } from './row.ts';
 
 export const ROWS = {
+  ...blindRows,
   ...earlierRows,
   ...faultRows,
   ...hitRows,

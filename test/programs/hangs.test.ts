@@ -23,6 +23,16 @@ test('an operation that never ends is named', async () => {
   expect(violation).toBe(`one's operation {"type":"read","key":"x"} is still open after 30000 ms`);
 });
 
+test('an operation that is open when its process has nothing left to run never ends', async () => {
+  const ending = (code: string): Record<string, string> => ({
+    one: `import { operation } from '${observe}';
+      void operation('write', 'x', 1, () => new Promise((done) => { ${code} }));`,
+  });
+  expect((await runPrograms(ending(''))).violation).toContain('never ends');
+  expect((await runPrograms(ending('setTimeout(done, 10);'))).violation).toBe(null);
+  expect((await runPrograms(ending('setTimeout(process.exit, 10, 0);'))).violation).toBe(null);
+});
+
 test.each([
   ['is slow', calling('read', 25_000), {}],
   ['may block', calling('dequeue', 1e6), {}],

@@ -106,6 +106,10 @@ export type PlainKind =
   | 'has-reconnect'
   /** No replica did, although they use connections. */
   | 'no-reconnect'
+  /** A Maelstrom node listed a committed offset. */
+  | 'commit-listed'
+  /** It listed none, although a commit had been confirmed. */
+  | 'commit-unlisted'
   /** The adapter of the replicas has no `saved`. */
   | 'no-saved'
   /** The replicas differ in order, and the test does not say whether they may. */
@@ -145,6 +149,14 @@ export interface NamedFacts {
   early: string;
   /** `finally` read this note, which no client had made. */
   unnoted: string;
+  /** `finally` passed with such a result, which looks like a failure. */
+  'result-ignored': string;
+  /** The client of this request stopped waiting for it, although no fault was near. */
+  abandoned: string;
+  /** This Maelstrom node left a request unanswered. */
+  'node-silent': string;
+  /** This one replied to a request. */
+  'node-replied': string;
   /** Why an observation does not fit Raft's invariants. */
   unfit: string;
   /** What is wrong with a reply. */

@@ -2,14 +2,14 @@
 import * as fc from 'fast-check';
 import { aside, unlessKnown } from '../../engine/index.ts';
 import type { Violation, World } from '../../engine/index.ts';
-import { historyOf, type ClientHistory } from '../../history/index.ts';
+import type { ClientHistory } from '../../history/index.ts';
 import { catalogue } from '../../load/registry/index.ts';
 import { openScenario } from '../../load/run/index.ts';
 import type { ProtocolModule, Subject, AnyInput } from '../../load/run/index.ts';
 import { formatProblems } from '../../scenario/index.ts';
 import { runScenario, type ScenarioRun } from '../../trace/index.ts';
 import { recordWholeRun, type Recording } from '../../pipeline/index.ts';
-import { blamedIn, holdsIn, runContextOf, createRunContext } from './holds.ts';
+import { blamedIn, historyIn, holdsIn, runContextOf, createRunContext } from './holds.ts';
 import { withStoryOf } from './story.ts';
 import { subject } from './subject.ts';
 
@@ -62,7 +62,7 @@ export class GeneratedScenario {
 
   /** The clients' operations and their results. */
   get history(): ClientHistory {
-    return historyOf(this.world);
+    return historyIn(this);
   }
 
   /**

@@ -2,6 +2,7 @@
  * `holds` of a schedule and of a generated scenario. A run ends at its first violation. To answer
  * for another invariant, it is repeated with only that invariant.
  */
+import { historyOf, type ClientHistory } from '../../history/index.ts';
 import { voting } from '../../../invariants/index.ts';
 import { aside, handlersDoNotThrow } from '../../engine/index.ts';
 import type { Violation, World } from '../../engine/index.ts';
@@ -72,6 +73,16 @@ export function watchUse(value: Run, evidence: Evidence, unread?: string): void 
   const use = { unread };
   runContextOf(value).use = use;
   evidence.uses.push(use);
+}
+
+/** A run ends at its first violation, so its history may lack the harm that follows. */
+export function historyIn(value: Run): ClientHistory {
+  const { world } = value;
+  const { use } = runContextOf(value);
+  const { hasReadViolation = false } = use;
+  use.cutBy = value.violation?.invariant;
+  use.hasReadViolation = hasReadViolation;
+  return historyOf(world);
 }
 
 export function holdsIn(value: Run, invariant: string | undefined): boolean {

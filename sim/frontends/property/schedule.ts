@@ -1,7 +1,7 @@
 /** A run as a fast-check value: its sequence of named events, and its outcome. */
 import * as fc from 'fast-check';
 import { expireLeases, type Violation, type World, unlessKnown } from '../../engine/index.ts';
-import { historyOf, type ClientHistory } from '../../history/index.ts';
+import type { ClientHistory } from '../../history/index.ts';
 import {
   describe,
   recordFailure,
@@ -20,7 +20,7 @@ import type {
 import type { Subject } from '../../load/run/index.ts';
 import { variantOf, type Shrunk, type Variant } from '../../search/shrink/index.ts';
 import { findOldest, followSteps, wantedOf, type Step } from '../../trace/index.ts';
-import { blamedIn, holdsIn, runContextOf, createRunContext } from './holds.ts';
+import { blamedIn, historyIn, holdsIn, runContextOf, createRunContext } from './holds.ts';
 import { withStoryOf } from './story.ts';
 
 /** The outcome of a run. Its events are recorded only on demand. */
@@ -95,7 +95,7 @@ export class Schedule {
 
   /** The clients' operations and their results. */
   get history(): ClientHistory {
-    return historyOf(this.world);
+    return historyIn(this);
   }
 
   /**

@@ -11,6 +11,7 @@ import {
 import {
   described,
   messagesOf,
+  reason,
   type Reason,
   isGap,
   stricterOf,
@@ -53,15 +54,19 @@ export function reportGaps<T>(
     requireAllRuns ||= isStrict(strict) || source.requireAllRuns;
     const tally: Tally = {};
     for (const evidence of group) addTally(tally, evidence.tally);
-    // A predicate may use a generated scenario without running it.
-    if (tally.runs === undefined) continue;
+    if (tally.runs === undefined) {
+      // A predicate may use a generated scenario without running it, so this never warns.
+      const gap = reason('values-not-run', {});
+      if (isGap(gap, strict)) reasons.push(gap);
+      continue;
+    }
     addTally(all, tally);
     const note = passedFaultModelNote(scenario, coveredBy(tally).faults);
     if (note !== null) notes.add(note);
     const doubt = doubtAboutSharing(group);
     if (doubt !== null) addFact(tally, runFact('unconfirmed', doubt));
     const uses = group.flatMap((evidence) => evidence.uses);
-    const dropped = droppedIn(uses, details.numRuns);
+    const dropped = droppedIn(uses, details.numRuns, strict);
     for (const gap of dropped.gaps) (isGap(gap, strict) ? reasons : warnings).push(gap);
     if (dropped.isAlwaysFalse) remark = ALWAYS_FALSE;
     // Unless `shows` is a question, it describes a run that a property does not make.

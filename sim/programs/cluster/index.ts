@@ -37,6 +37,7 @@ export type { StandInView, StandInViews } from './phases/views.ts';
 export type { Finally, FinalTools } from './phases/call-finally.ts';
 export { Listeners } from './discover.ts';
 export { arm, runWhile, sendInput } from './phases/startup.ts';
+export { sparing } from './checks/comes-back.ts';
 export { isCalm } from './checks/hangs.ts';
 export { namingHalfOpen } from './checks/stuck.ts';
 export { deadPeerOf } from './network/half-open.ts';

@@ -32,6 +32,7 @@ export type ClientState = {
 };
 
 export const MALFORMED = 'malformed reply';
+export const TIMEOUT = 'timeout';
 
 export function clientProtocol(config: MaelstromConfig): ClientProtocol<ClientState> {
   const workload = workloads[config.workload];
@@ -61,7 +62,7 @@ export function clientProtocol(config: MaelstromConfig): ClientProtocol<ClientSt
     },
     onTimer(state, _timer, effects) {
       state.awaited = 0;
-      effects.complete({ type: 'info', error: 'timeout' });
+      effects.complete({ type: 'info', error: TIMEOUT });
     },
   };
 }

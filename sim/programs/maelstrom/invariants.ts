@@ -7,7 +7,7 @@ import type { WorldView } from '../../engine/index.ts';
 import { dated, historyOf, recorderOf, type ClientHistory } from '../../history/index.ts';
 import { maelstromServices, RECOVERY_US, type MaelstromConfig } from '../../scenario/index.ts';
 import { finalUs } from './clients.ts';
-import { writeFactsOf } from './evidence.ts';
+import { commitFacts, replyFacts, writeFactsOf } from './evidence.ts';
 import { bodyText } from './format.ts';
 import type { NodeState } from './protocol.ts';
 import { nodeOf } from './topology.ts';
@@ -118,7 +118,8 @@ class HistoryMonitor implements Monitor {
       )
       .map((one) => ({ ...one, input: { type: 'read' } }));
     const written = writeFactsOf(history, workloads[this.config.workload]);
-    return ['conclusive', ...written, ...readFacts(reads, true, this.firstFault)];
+    const seen = [...replyFacts(history, this.config), ...commitFacts(history)];
+    return ['conclusive', ...written, ...seen, ...readFacts(reads, true, this.firstFault)];
   }
 
   fork(): HistoryMonitor {
@@ -190,7 +191,8 @@ function available(least: number, config: MaelstromConfig): Invariant {
       const failed = history.filter(({ outcome }) => outcome !== 'ok');
       const ok = history.length - failed.length;
       judged = history.length > 0;
-      if (ok >= least * history.length) return null;
+      // A product would be rounded: 0.55 * 100 is more than 55.
+      if (!judged || ok / history.length >= least) return null;
       const percent = Number((100 * least).toFixed(4));
       const message = `${ok} of ${history.length} requests succeeded; expected ${percent} %`;
       const facts = failed.slice(-MOST_FACTS).map((one) => factOf(one, config));

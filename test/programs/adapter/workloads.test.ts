@@ -28,6 +28,16 @@ slow.each([
   expect(await project.run({ kind, faults })).toEqual(passed);
 });
 
+slow('a node that answers its final reads between two crashes has not come back', async () => {
+  const given = (env: object): Parameters<typeof project.run>[0] => ({
+    kind: 'set',
+    programs: { db: { run: './db.ts', count: 2, env, restart: '200ms' } },
+    faults: [{ at: '1500ms', kill: 'db-2', for: '200ms' }],
+  });
+  expect(await project.run(given({ BUG: 'loops' }))).toEqual(violates('programs/comes-back'));
+  expect(await project.run(given({}))).toEqual(passed);
+});
+
 slow('a level that allows stale reads does not allow a lost append', async () => {
   const workload = { consistency: 'read-committed' };
   const given = { kind: 'list-append', workload, faults: lateKill, env: { BUG: 'forgets' } };

@@ -1,5 +1,6 @@
 /** The table of advice, with one row for each code. `row.ts` explains a row. */
 import type { Code } from '../../../sim/reasons/index.ts';
+import { ofBlindChecks } from './blind.ts';
 import { ofFaults } from './faults.ts';
 import { ofHits } from './hits.ts';
 import { ofPrograms } from './programs.ts';
@@ -10,6 +11,7 @@ import { ofSettings } from './settings.ts';
 import { ofWorkloads } from './workloads.ts';
 
 export const advice: Advice = {
+  ...ofBlindChecks,
   ...ofFaults,
   ...ofHits,
   ...ofPrograms,

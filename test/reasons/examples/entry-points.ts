@@ -42,7 +42,7 @@ function maelstrom(node: string): Example {
   };
 }
 
-async function thrownBy(work: () => unknown): Promise<Verdict> {
+export async function thrownBy(work: () => unknown): Promise<Verdict> {
   const { verdict, text } = await called(work);
   if (verdict === undefined) throw new Error(`no verdict was thrown: ${text}`);
   return verdict;

@@ -1,5 +1,6 @@
 /** The examples that need only Node. */
 import type { Examples } from '../example.ts';
+import { ofBlindChecks } from './blind.ts';
 import { ofEntryPoints } from './entry-points.ts';
 import { ofHits } from './hits.ts';
 import { ofModules } from './modules.ts';
@@ -16,4 +17,5 @@ export const examples: Examples = {
   ...ofRaft,
   ...ofRules,
   ...ofEntryPoints,
+  ...ofBlindChecks,
 };

@@ -87,9 +87,12 @@ function stuckStart(world: World): Finding | null {
   return null;
 }
 
+type IsSpared = (world: World, host: string) => boolean;
+
 /** A node is in a crash loop until it stays up for twice the longest time between its failures. */
 class CrashLoops implements Monitor {
   judged = false;
+  isSpared: IsSpared = () => false;
   protected failures: ReadonlyMap<number, Failures> = new Map();
 
   afterEvent(world: World, node: number): Finding | null {
@@ -119,6 +122,7 @@ class CrashLoops implements Monitor {
     const state = programOn(node);
     const failed = this.failures.get(node.index);
     if (!failed || !state || state.restartMs === null) return false;
+    if (this.isSpared(world, node.id)) return false;
     const restartUs = 1000 * state.restartMs;
     if (world.now >= failed.lastAt + restartUs + PATIENCE_US) return false;
     if (serverOf(state.life)?.isUnderTest) return !mayStayDown(world, node.index);
@@ -159,6 +163,7 @@ class CrashLoops implements Monitor {
       const isBack = now - lastAt > 2 * longestUs || isDone;
       if (count < LOOP || lastAt < lastFaultAt || isBack) continue;
       const { id } = nodes[node] as NodeView;
+      if (this.isSpared(world, id)) continue;
       const when = lastFaultAt > 0 ? ' since the last fault' : '';
       const state = programOn(nodes[node]);
       const server = state && serverOf(state.life);
@@ -198,8 +203,12 @@ class CrashLoops implements Monitor {
 
 /** A server under test must also listen again. */
 class Restarts extends CrashLoops {
+  private absent(world: World): NodeView[] {
+    return absentIn(world).filter(({ id }) => !this.isSpared(world, id));
+  }
+
   protected override awaited(world: World): NodeView[] {
-    return [...absentIn(world), ...super.awaited(world)];
+    return [...this.absent(world), ...super.awaited(world)];
   }
 
   override afterEvent(world: World, node: number): Finding | null {
@@ -208,7 +217,7 @@ class Restarts extends CrashLoops {
 
   override atEnd(world: World): Finding | null {
     const { now, lastFaultAt, faultsPending } = world;
-    const [loop, absent] = [super.atEnd(world), absentIn(world)];
+    const [loop, absent] = [super.atEnd(world), this.absent(world)];
     if (loop !== null || faultsPending > 0) return loop;
     const hung = absent.find((one) => {
       const since = Math.max(lastFaultAt, this.failures.get(one.index)?.lastAt ?? 0);
@@ -235,3 +244,8 @@ export const comesBack: Invariant = {
 };
 
 export const serversComeBack: Invariant = { ...comesBack, create: () => new Restarts() };
+
+/** One of these two checks, for all hosts but those that need not come back. */
+export function sparing(check: Invariant, isSpared: IsSpared): Invariant {
+  return { ...check, create: (world) => Object.assign(check.create(world), { isSpared }) };
+}

@@ -14,7 +14,7 @@ import {
   type RunFact,
   withoutValues,
 } from '../../../engine/index.ts';
-import { isApplication, stopSignalOf } from '../phases/processes.ts';
+import { isApplication, placeOf, stopSignalOf } from '../phases/processes.ts';
 import type { ProgramState } from '../protocol.ts';
 import { withWaits } from './hang-key.ts';
 import { RECOVERY_US, SLOW_US } from './progress.ts';
@@ -62,25 +62,44 @@ interface Calls {
 const BLOCKING: readonly unknown[] = ['dequeue', 'acquire'];
 const mayBlock = (input: Plain) => BLOCKING.includes((input as { type?: unknown }).type);
 
+/**
+ * Node.js exits with 0 when it has nothing left to run, even if a promise is pending. Schism ends a
+ * client, and a shutdown may leave operations behind.
+ */
+function hasRunOut({ ended, isStopping, life }: ProgramState): boolean {
+  if (ended?.isDone !== true || ended.code !== 0 || isStopping === true) return false;
+  return isApplication(life) && placeOf(life).spec.role?.ready !== 'client';
+}
+
 class OpenOperations implements Monitor {
   judged = false;
   /** By node. Replaced, never changed: forks share it. */
   private calls: readonly (Calls | null)[];
   private hasEnded = false;
+  /** The first operation that was open when its process had nothing left to run. */
+  private dropped: (Call & { readonly node: string }) | null = null;
 
   constructor(calls: readonly (Calls | null)[]) {
     this.calls = calls;
   }
 
-  afterEvent({ nodes, now: at, eventIndex: event }: World, node: number): null {
-    const state = stateOf(nodes[node]);
+  afterEvent(world: World, node: number): null {
+    const state = stateOf(world.nodes[node]);
     if (state === null) return null;
-    const { operations, life } = state;
+    this.readNotes(world, node, state);
+    const calls = this.calls[node];
+    const [oldest] = calls?.process === state.life.id && hasRunOut(state) ? calls.open : [];
+    if (oldest !== undefined) this.dropped ??= { node: world.nodeIds[node] as string, ...oldest };
+    return null;
+  }
+
+  private readNotes(world: World, node: number, { operations, life }: ProgramState): void {
+    const { nodes, now: at, eventIndex: event } = world;
     const { incarnation } = nodes[node] as NodeView;
     const before = this.calls[node];
     // A supervisor's restart continues the notes of a node; any other start begins new ones.
     const read = before?.incarnation === incarnation ? before.read : 0;
-    if (read === operations.version) return null;
+    if (read === operations.version) return;
     let open = before?.process === life.id ? before.open : [];
     for (const { id, input } of operations.since(read)) {
       this.hasEnded ||= input === null;
@@ -89,7 +108,6 @@ class OpenOperations implements Monitor {
     }
     const calls = { process: life.id, incarnation, read: operations.version, open };
     this.calls = this.calls.with(node, calls);
-    return null;
   }
 
   /** The oldest open operation of each running process. */
@@ -126,15 +144,19 @@ class OpenOperations implements Monitor {
       world.config.recoveryUs ?? Math.max(LEAST_HANG_US * world.network.lossFactor, now / 3);
     const hadTime = isCalm(world) && now - lastFaultAt >= boundUs;
     this.judged = this.hasEnded && (hadTime || waiting.length === 0);
-    const hung = hadTime ? waiting.find(({ at }) => now - at > boundUs) : undefined;
-    if (hung === undefined) return null;
+    const overdue = hadTime ? waiting.find(({ at }) => now - at > boundUs) : undefined;
+    const hung = overdue ?? this.dropped;
+    if (hung === null) return null;
+    this.judged ||= overdue === undefined;
     const { node, input, at, event } = hung;
     const call = `${node}'s operation ${JSON.stringify(input)}`;
     const { type = 'an operation' } = Object(input) as { type?: string };
     const calm = lastFaultAt > 0 ? `, ${ms(now - lastFaultAt)} after the last fault` : '';
     const key = withoutValues(`${node} does not end ${type}`);
     return {
-      message: `${call} is still open after ${ms(now - at)}${calm}`,
+      message: overdue
+        ? `${call} is still open after ${ms(now - at)}${calm}`
+        : `${call} never ends: its process exited with nothing left to run`,
       key,
       aliases: [{ key }],
       facts: [{ text: `${call} began at ${ms(at)}`, node, ...(event < 0 ? {} : { event }) }],

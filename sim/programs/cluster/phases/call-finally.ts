@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { inspect, stripVTControlCharacters } from 'node:util';
+import { inspect, stripVTControlCharacters, types } from 'node:util';
 import { isKeyedMessage, violationsIn } from '../../../rules/index.ts';
 import {
   NotSimulatedError,
@@ -54,6 +54,8 @@ export interface Called {
   readonly finding: Finding | null;
   /** The names for which `noted` had no value. */
   readonly unnoted: readonly string[];
+  /** What it has returned, if that passes but looks like a failure. */
+  readonly ignored?: string | undefined;
 }
 
 const NOT_OBSERVED =
@@ -93,10 +95,8 @@ export async function callFinally(
       typeof result === 'string' && result !== ''
         ? `finally: ${result}`
         : `finally returned ${JSON.stringify(fails && result)}`;
-    return {
-      finding: fails ? { message, facts: [] } : keyedFinding(result),
-      unnoted: [...unnoted],
-    };
+    const finding = fails ? { message, facts: [] } : keyedFinding(result);
+    return { finding, unnoted: [...unnoted], ignored: finding ? undefined : likeFailure(result) };
   } catch (error) {
     const isMistake = error instanceof QuestionError || nameOf(error) === 'ReferenceError';
     if (isMistake || error instanceof NotSimulatedError) throw error;
@@ -115,6 +115,14 @@ function keyedFinding(result: unknown): Finding | null {
     .flatMap((one) => violationsIn(one, ''))
     .map(({ key, message }) => ({ key, message: `finally: ${message}`, facts: [] }));
   return first === undefined ? null : { ...first, others };
+}
+
+function likeFailure(result: unknown): string | undefined {
+  const items = [result].flat();
+  if (items.some((one) => types.isNativeError(one))) return 'an error';
+  if (items.some(isKeyedMessage)) return 'a violation with further fields';
+  if (items.includes(false)) return 'a list with false';
+  return items.some((one) => typeof one === 'string') ? 'a list of strings' : undefined;
 }
 
 function viewsIn(world: World, programs: ProgramsConfig): Record<string, object> {

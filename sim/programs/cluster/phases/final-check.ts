@@ -155,6 +155,7 @@ class Ending implements Monitor {
   judged = false;
   private alarms: Alarms | undefined;
   private unnoted: readonly string[] = [];
+  private ignored: string | undefined;
   private readonly outcomeOf: (world: World) => Outcome | undefined;
 
   constructor(outcomeOf: Ending['outcomeOf']) {
@@ -171,6 +172,7 @@ class Ending implements Monitor {
     if ('error' in outcome) blameTest(outcome.error);
     this.judged = true;
     this.unnoted = outcome.unnoted;
+    this.ignored = outcome.ignored;
     this.alarms = outcome.alarms;
     return outcome.finding;
   }
@@ -182,7 +184,8 @@ class Ending implements Monitor {
   }
 
   tallied(): RunFact[] {
-    return this.unnoted.map((name) => runFact('unnoted', name));
+    const ignored = this.ignored === undefined ? [] : [runFact('result-ignored', this.ignored)];
+    return [...this.unnoted.map((name) => runFact('unnoted', name)), ...ignored];
   }
 
   fork(): Ending {

@@ -4,7 +4,7 @@ import { accepts, continuesAfter, runFact } from '../../../engine/index.ts';
 import type { Fact, Finding, Invariant, Monitor, RunFact, World } from '../../../engine/index.ts';
 import { dated, type ClientHistory } from '../../../history/index.ts';
 import { formatDuration } from '../../../support/values/index.ts';
-import { isCalm, namingHalfOpen, recoveryUs } from '../../cluster/index.ts';
+import { isCalm, namingHalfOpen, recoveryUs, sparing } from '../../cluster/index.ts';
 import { bodyText } from '../format.ts';
 import { isAnomaly } from '../workloads/checked.ts';
 import type { Anomaly, Body } from '../workloads/workload.ts';
@@ -234,18 +234,6 @@ function isDatabaseAtFault(world: World, driver: WorkloadDriver): boolean {
 }
 
 /** A node that an operator has removed may refuse to start. */
-export function sparingRemovedNodes(invariant: Invariant): Invariant {
-  const sparing = (monitor: Monitor): Monitor => ({
-    get judged() {
-      return monitor.judged ?? true;
-    },
-    afterEvent: (world, node) => monitor.afterEvent(world, node),
-    atEnd(world: World) {
-      const finding = monitor.atEnd?.(world) ?? null;
-      const host = finding?.facts[0]?.node ?? '';
-      return mayHaveLeft(driverOf(world)?.history() ?? [], host) ? null : finding;
-    },
-    fork: () => sparing(monitor.fork()),
-  });
-  return { ...invariant, create: (world) => sparing(invariant.create(world)) };
+export function sparingRemovedNodes(comesBack: Invariant): Invariant {
+  return sparing(comesBack, (world, host) => mayHaveLeft(driverOf(world)?.history() ?? [], host));
 }

@@ -1,5 +1,6 @@
 /** echo and unique-ids. */
-import { models, named, questionOf, type Model } from '../../../../invariants/history/index.ts';
+import { canonical, models, named, questionOf } from '../../../../invariants/history/index.ts';
+import type { Model } from '../../../../invariants/history/index.ts';
 import { asSent, exactJson } from '../../../support/values/index.ts';
 import { replyOf } from '../messages.ts';
 import { anything, shape, translated, verdictOf } from './checked.ts';
@@ -13,7 +14,7 @@ export const echo: Workload = {
   check(history) {
     for (const [position, { client, input, output }] of history.entries()) {
       if (output === undefined) continue;
-      const [sent, got] = [input, output as Body].map((body) => JSON.stringify(body['echo']));
+      const [sent, got] = [input, output as Body].map((body) => canonical(body['echo']));
       if (sent === got) continue;
       return named('wrong echo', `${client} sent ${sent} and got ${got} back`, [position]);
     }

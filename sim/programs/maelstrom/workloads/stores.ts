@@ -13,6 +13,8 @@ import { anything, isAnomaly, shape, translated, verdictOf } from './checked.ts'
 import { Keys } from './keys.ts';
 import type { Anomaly, Body, Workload } from './workload.ts';
 
+const NO_SUCH_KEY = 20;
+
 export const linKv: Workload = {
   title: 'reads, writes and compare-and-sets are linearizable',
   requestShapes: z.union([
@@ -21,7 +23,7 @@ export const linKv: Workload = {
     shape('cas', { key: anything, from: anything, to: anything }),
   ]),
   replies: { write: replyOf(), read: replyOf({ value: anything }), cas: replyOf() },
-  answers: { read: [20], cas: [20, 22] },
+  answers: { read: [NO_SUCH_KEY], cas: [NO_SUCH_KEY, 22] },
   requests({ key_count: count = 1, max_writes_per_key: most }, draw) {
     const keys = new Keys(count, most, draw);
     return () => {
@@ -41,6 +43,7 @@ export const linKv: Workload = {
       history,
       (request) => ({ ...request, key: JSON.stringify(request['key']) }),
       ({ type }, reply) => {
+        if (type === 'cas' && reply['code'] === NO_SUCH_KEY) return { swapped: false, saw: null };
         if (type === 'cas') return { swapped: reply.type === 'cas_ok' };
         return reply.type === 'read_ok' ? (reply['value'] ?? null) : null;
       },

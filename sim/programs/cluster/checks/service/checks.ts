@@ -1,5 +1,6 @@
 /** The checks for HTTP services that `checks` turns on. They need no rule and no `observe`. */
-import { withoutValues, type ServiceLack } from '../../../../engine/index.ts';
+import { LEAST_HANG_US, runFact, withoutValues } from '../../../../engine/index.ts';
+import type { RunFact, ServiceLack } from '../../../../engine/index.ts';
 import { crashIdentity } from '../crash-key.ts';
 import { serviceCrashText } from '../survival.ts';
 import type { Finding, Invariant, NodeView, World } from '../../../../engine/index.ts';
@@ -59,14 +60,32 @@ class NoExit extends ServiceMonitor {
 
 class NoHang extends ServiceMonitor {
   judged = false;
+  /** The first request that its client has given up, and that may have hung. */
+  private abandoned: string | undefined;
 
   protected lack(): ServiceLack | null {
     if (this.hasAnswers) return null;
     return this.hasRequests ? 'answer' : 'request';
   }
 
-  protected afterTick(): null {
+  /** Shortly after a fault, a right service may be slower than its client's timeout. */
+  protected afterTick(
+    world: World,
+    _node: NodeView,
+    _requests: unknown,
+    left: readonly Seen[],
+  ): null {
+    if (left.length === 0 || isHeldUp(world) || world.nodes.some(({ state }) => !state))
+      return null;
+    const calmFrom = world.lastFault === null ? 0 : world.lastFaultAt + LEAST_HANG_US;
+    this.abandoned ??= left.find(({ at }) => at >= calmFrom)?.text;
     return null;
+  }
+
+  override tallied(world: World): RunFact[] {
+    const { abandoned } = this;
+    const own = abandoned === undefined ? [] : [runFact('abandoned', withoutValues(abandoned))];
+    return [...super.tallied(world), ...own];
   }
 
   /** The oldest open request, and since when it has been open with no fault active. */

@@ -1,0 +1,16 @@
+/** The gaps of checks of programs that ran, but could not have seen what they are for. */
+import { hasFact, namesIn, type Tally } from '../engine/index.ts';
+import { reason, type Reason } from '../reasons/index.ts';
+
+export function blindCheckGaps(tally: Readonly<Tally>): Reason[] {
+  const nodes = namesIn(tally, 'node-silent').filter((id) => !hasFact(tally, 'node-replied', id));
+  const isUnlisted = tally['commit-unlisted'] && !tally['commit-listed'];
+  const [request] = namesIn(tally, 'abandoned');
+  const [result] = namesIn(tally, 'result-ignored');
+  return [
+    ...(nodes.length === 0 ? [] : [reason('node-never-replied', { nodes })]),
+    ...(isUnlisted ? [reason('commits-never-listed', {})] : []),
+    ...(request === undefined ? [] : [reason('request-abandoned', { request })]),
+    ...(result === undefined ? [] : [reason('finally-result-ignored', { result })]),
+  ];
+}

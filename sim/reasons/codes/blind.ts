@@ -1,0 +1,58 @@
+/** The codes about a check that ran, but could not have seen what it is for. */
+import type { Row } from '../row.ts';
+
+export const blindRows = {
+  'history-cut-short': {
+    message: [
+      '{values} of {passed} values violated {invariants}, which ended their runs, so the predicate',
+      'saw only the start of their histories; also ask for run.holds(), or add that to `skip`',
+    ],
+    isGap: true,
+    since: '0.14.0',
+  },
+  'holds-always-false': {
+    message: [
+      'every value violated {invariants}, but the predicate let them pass;',
+      'return the result, as in (run) => run.holds(), or read run.violation if you expect one',
+    ],
+    isGap: true,
+    since: '0.14.0',
+  },
+  'values-not-run': {
+    message: ['the predicate ran none of the generated scenarios; call holds() of each'],
+    isGap: true,
+    since: '0.14.0',
+  },
+  'node-never-replied': {
+    message: [
+      '{nodes} got requests, but never replied to one;',
+      'let a node that cannot serve a request forward it, or reply with the error 11',
+    ],
+    isGap: true,
+    since: '0.14.0',
+  },
+  'commits-never-listed': {
+    message: [
+      'offsets were committed, but no list_committed_offsets returned one, so none was checked;',
+      'store the offsets of commit_offsets, and list them',
+    ],
+    isGap: true,
+    since: '0.14.0',
+  },
+  'request-abandoned': {
+    message: [
+      'without a fault, a client stopped waiting for {request}, so service/no-hang cannot tell',
+      "whether it hangs; remove the client's timeout, or make it longer than the recovery time",
+    ],
+    isGap: true,
+    since: '0.14.0',
+  },
+  'finally-result-ignored': {
+    message: [
+      'finally returned {result}, which counts as a pass;',
+      'to fail, throw, or return false, a string, or only `key` and `message` of each violation',
+    ],
+    isGap: true,
+    since: '0.14.0',
+  },
+} as const satisfies Record<string, Row>;

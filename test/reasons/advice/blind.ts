@@ -1,0 +1,15 @@
+/** The advice of the codes about checks that cannot see what they are for. */
+import { echoOnlyAtFirst, impatient, kafkaListing } from '../examples/blind.ts';
+import { gone, type Advice } from './row.ts';
+
+export const ofBlindChecks: Advice = {
+  'history-cut-short': 'names its cause',
+  'holds-always-false': 'names no setting',
+  'values-not-run': 'names no setting',
+  'node-never-replied': [
+    gone('with an error as the reply', echoOnlyAtFirst("else reply({ type: 'error', code: 11 });")),
+  ],
+  'commits-never-listed': [gone('with stored commits', kafkaListing('commits'))],
+  'request-abandoned': [gone('with an answer in time', impatient('response.end();'))],
+  'finally-result-ignored': 'names no setting',
+};

@@ -1,0 +1,83 @@
+/** Checks that run, but cannot see what they are for. Each has a twin that can. */
+import { resolve } from 'node:path';
+import * as fc from 'fast-check';
+import { plugin, scenarios, schedules, subject, type Schedule } from 'schism/property';
+import { command } from '../../pipeline/table/results.ts';
+import { RAFT, run, write, type Example, type Examples } from '../example.ts';
+import { simulating, thrownBy } from './entry-points.ts';
+import { service, SERVICE } from './programs.ts';
+
+const STRICT: object = { strict: '0.14.0' };
+
+function asserting<T>(values: () => fc.Arbitrary<T>, predicate: (value: T) => unknown): Example {
+  const options = { seed: 1, numRuns: 3, plugins: [plugin(STRICT)] };
+  return () =>
+    thrownBy(() =>
+      fc.assert(
+        fc.property(values(), (one) => void predicate(one)),
+        options,
+      ),
+    );
+}
+
+const brokenRuns = (): fc.Arbitrary<Schedule> =>
+  schedules(subject({ ...RAFT, mutants: ['quorum-half'] }), { batch: 8 });
+
+/** `answer` is code that calls `reply` for a request. */
+function maelstrom(flags: string, answer: string): Example {
+  const source = `const [logs, commits] = [{}, {}];
+    require('readline').createInterface({ input: process.stdin }).on('line', (line) => {
+      const { src, dest, body } = JSON.parse(line);
+      const head = { type: body.type + '_ok', in_reply_to: body.msg_id };
+      const reply = (more) =>
+        console.log(JSON.stringify({ src: dest, dest: src, body: { ...head, ...more } }));
+      if (body.type === 'init') return reply({});
+      ${answer}
+    });`;
+  return () => {
+    write({ 'node.cjs': source });
+    const all = `${flags} --time-limit 3 --rate 20 --seed 1`.split(' ');
+    return command(['maelstrom', 'test', '--bin', resolve('node.cjs'), ...all]);
+  };
+}
+
+export const echoOnlyAtFirst = (otherwise: string): Example =>
+  maelstrom(
+    '-w echo --node-count 2',
+    `if (dest === 'n0') reply({ echo: body.echo }); ${otherwise}`,
+  );
+
+export const kafkaListing = (listed: string): Example =>
+  maelstrom(
+    '-w kafka --node-count 1',
+    `const from = ([key, at]) => [key, (logs[key] ?? []).map((one, i) => [i, one]).slice(at)];
+    if (body.type === 'send') return reply({ offset: (logs[body.key] ??= []).push(body.msg) - 1 });
+    if (body.type === 'poll')
+      return reply({ msgs: Object.fromEntries(Object.entries(body.offsets).map(from)) });
+    Object.assign(commits, body.offsets);
+    reply(body.type === 'commit_offsets' ? {} : { offsets: ${listed} });`,
+  );
+
+/** A client that waits 200 ms for a service with this handler. */
+export const impatient = (handler: string): Example =>
+  run(
+    { ...SERVICE, duration: '3s', checks: ['no-hang'] },
+    {
+      ...service(handler),
+      'client.mjs': `export default async () =>
+        (await fetch('http://app/', { signal: AbortSignal.timeout(200) })).text();`,
+    },
+  );
+
+export const ofBlindChecks: Examples = {
+  'history-cut-short': asserting(brokenRuns, (one) => one.history),
+  'holds-always-false': asserting(brokenRuns, (one) => one.holds()),
+  'values-not-run': asserting(
+    () => scenarios({ base: { protocol: 'raft' } }),
+    () => {},
+  ),
+  'node-never-replied': echoOnlyAtFirst(''),
+  'commits-never-listed': kafkaListing('{}'),
+  'request-abandoned': impatient('if (globalThis.isEven = !globalThis.isEven) response.end();'),
+  'finally-result-ignored': simulating({ finally: () => ['an order is lost'], ...STRICT }),
+};
