@@ -16,6 +16,8 @@ const LAST_WITHOUT_LABELS = '0.11.0';
 const LAST_WITHOUT_HEADERS = '0.12.0';
 /** Up to this one, invariants saw the later voters and snapshot of a class before its write. */
 const LAST_WITH_MIXED_STATES = '0.13.0';
+/** Up to this one, overlapping faults ended each other, and drawn ones left their bounds. */
+const LAST_WITH_EARLIER_FAULTS = '0.13.0';
 
 const isClass = (written: Written): boolean => nodeKindOf(written) === classKind;
 const hasLies = ({ scenario }: Written): boolean => mayLie(scenario.network_assumptions);
@@ -114,6 +116,11 @@ export const earlierRows: readonly EarlierRow[] = [
     onlyToReplay: true,
     isIn: ({ release }, written) => isUpTo(release, LAST_WITH_MIXED_STATES) && isClass(written),
     edits: () => setting({ mixed_states: true }, 'disk'),
+  },
+  {
+    name: 'faults are drawn, act and end as before their corrections',
+    isIn: ({ release }) => isUpTo(release, LAST_WITH_EARLIER_FAULTS),
+    edits: () => setting({ earlier_faults: true }),
   },
   correctedProtocols,
   laterInvariants,

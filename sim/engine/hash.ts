@@ -36,33 +36,35 @@ export function mixNumber(hash: number, value: number): number {
 /**
  * Mixes a structural hash of plain data into `hash`. Field order matters, which is safe because
  * protocols build messages and states from literals. `lane` selects one of the two hashes of a
- * forkable value.
+ * forkable value. With `isExact`, numbers are not rounded to thousandths.
  */
-export function hashPlain(hash: number, value: unknown, lane = 0): number {
+export function hashPlain(hash: number, value: unknown, lane = 0, isExact = false): number {
   switch (typeof value) {
     case 'number':
+      if (isExact && !Number.isInteger(value) && Math.round(value * 1000) / 1000 !== value)
+        return mixString(mix(hash, 1), String(value));
       return mixNumber(mix(hash, 1), value);
     case 'string':
       return mixString(mix(hash, 2), value);
     case 'boolean':
       return mix(hash, value ? 4 : 3);
     case 'object':
-      return value === null ? mix(hash, 5) : hashObject(hash, value, lane);
+      return value === null ? mix(hash, 5) : hashObject(hash, value, lane, isExact);
     default:
       return mix(hash, 6);
   }
 }
 
-function hashObject(hash: number, value: object, lane: number): number {
+function hashObject(hash: number, value: object, lane: number, isExact: boolean): number {
   if (isForkable(value)) return mix(mix(hash, 7), value.hash(lane));
   if (Array.isArray(value)) {
     let h = mix(mix(hash, 8), value.length);
-    for (let i = 0; i < value.length; i++) h = hashPlain(h, value[i], lane);
+    for (let i = 0; i < value.length; i++) h = hashPlain(h, value[i], lane, isExact);
     return h;
   }
   let h = mix(hash, 9);
   for (const field of Object.keys(value)) {
-    h = hashPlain(mixString(h, field), (value as Record<string, unknown>)[field], lane);
+    h = hashPlain(mixString(h, field), (value as Record<string, unknown>)[field], lane, isExact);
   }
   return h;
 }

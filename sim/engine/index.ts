@@ -31,7 +31,7 @@ export { failureId, failureKey, legacyKindOf, withoutValues } from './identity.t
 export { isNarrowedFrom, narrowedKey, NO_CATCH, NO_LISTENER } from './identity.ts';
 export { aliasesOf, aliasKeysOf, isFormerKey, storedAliases } from './aliases.ts';
 export type { Alias } from './monitor.ts';
-export type { KnownEffects } from './world-interface.ts';
+export type { FaultSpan, KnownEffects } from './world-interface.ts';
 export {
   accepts,
   continuesAfter,
@@ -106,7 +106,7 @@ export { defaultDisk, Disk } from './nodes/disk.ts';
 export type { DiskConfig, DiskFaults, Outgoing, PowerLoss, Write } from './nodes/disk.ts';
 export type { CallSource, ClassDetails, WithClassDetails } from './nodes/class-details.ts';
 export { jointMembershipChanges, membershipChanges } from './membership-changes.ts';
-export { startSync } from './nodes/effects.ts';
+export { hastenSync, startSync } from './nodes/effects.ts';
 export { crash, kill, pause, resume } from './nodes/lifecycle.ts';
 export { ClientRuntime, disarm, forkTwin, NodeRuntime, timerId } from './nodes/node.ts';
 export type { TimerRecord, Timers, Twin } from './nodes/node.ts';

@@ -78,6 +78,8 @@ export interface World extends WorldView {
   isBeyondBounds: boolean;
   struck: Struck | null;
   hits?: Hit | undefined;
+  /** Replaced, never mutated, because forks share it. */
+  spans: readonly FaultSpan[];
   known?: KnownInRun | undefined;
   exits?: ExitLog | null | undefined;
   draws: Draws;
@@ -118,6 +120,17 @@ export interface World extends WorldView {
   log(node: number, event: LogEvent): void;
   /** Starts a node that is down. */
   start(index: number): void;
+}
+
+/** The time for which one fault has an effect; see sim/faults/spans.ts. */
+export interface FaultSpan {
+  readonly name: string;
+  /** The size of the effect, if it has one. */
+  readonly amount: number;
+  /** Infinity for a fault without a duration. */
+  readonly untilUs: number;
+  /** Something else has ended the effect before that time. */
+  readonly isOver: boolean;
 }
 
 /** How a process is ended from outside. */
@@ -193,6 +206,8 @@ export interface WorldConfig {
    * untimed order; see choices/in-time.ts. Default: any event may be late.
    */
   readonly pausable?: readonly boolean[];
+  /** Faults act as they did up to 0.13.0; see `earlier_faults` of a scenario. */
+  readonly hasEarlierFaults?: true;
   /** A heal leaves destroyed machines down. Default: it puts empty ones in their place. */
   readonly replacesNoMachine?: true;
   /** For programs: the nodes that do this node's work, itself included. Default: a quorum does. */

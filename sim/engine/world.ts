@@ -67,6 +67,7 @@ class Cluster implements World {
   lastFaultAt = 0;
   struck: World['struck'] = null;
   hits: World['hits'] = undefined;
+  spans: World['spans'] = [];
   exits: World['exits'] = null;
   lastFault: FaultAction | null = null;
   withheldAt: World['withheldAt'] = -1;
@@ -146,6 +147,7 @@ class Cluster implements World {
       this.lastFaultAt = parent.lastFaultAt;
       ({ lastFault: this.lastFault, struck: this.struck, exits: this.exits } = parent);
       this.hits = parent.hits;
+      this.spans = parent.spans;
       this.withheldAt = parent.withheldAt;
       this.excused = parent.excused;
       this.outcomes = parent.outcomes;

@@ -1,5 +1,6 @@
 /** Generates random fault timelines within a fault model. */
 import { inClusterForm, type Topology } from './cluster-forms.ts';
+import { withinLimits, type DrawLimits } from './limits.ts';
 import { endsProcess, entriesOf, isOnLinks } from './model.ts';
 import type { FaultDraft, FaultModel, FaultName } from './model.ts';
 import type { TimedFault } from './kinds/row.ts';
@@ -50,6 +51,7 @@ export function drawTimeline(
   withinUs: number,
   draw: Draw,
   topology?: Topology,
+  limits?: DrawLimits,
 ): TimedFault[] {
   const kinds = Object.keys(model) as FaultName[];
   const drafts = drawDrafts(kinds, 1 + draw(MOST_FAULTS), Math.ceil(withinUs / 1000), draw);
@@ -59,17 +61,10 @@ export function drawTimeline(
     const hit = hitsOneNode(draft.kind) || draw(2) === 0 ? [node] : replicasOf(node, targets);
     return entriesAt(draft, hit, targets, nodes, topology);
   });
-  return withOneLoss(entries.toSorted((a, b) => a.atUs - b.atUs));
-}
-
-/** A run loses at most one machine or disk, because no system keeps its data without all copies. */
-export function withOneLoss(
-  entries: readonly TimedFault[],
-  earlier: readonly TimedFault[] = [],
-): TimedFault[] {
-  const isLoss = ({ fault }: TimedFault) => ['destroy', 'wipe', 'corrupt'].includes(fault.kind);
-  const first = earlier.find(isLoss) ?? entries.find(isLoss);
-  return entries.filter((one) => one === first || !isLoss(one));
+  return withinLimits(
+    entries.toSorted((a, b) => a.atUs - b.atUs),
+    limits,
+  );
 }
 
 /** If all replicas were paused or partitioned together, none would get ahead of another. */

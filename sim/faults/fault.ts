@@ -55,32 +55,31 @@ export type PartitionFault =
       readonly upUs: number;
     };
 
-/**
- * Faults of links between nodes. `between` limits one to the links of the listed nodes and clients.
- * `ppm` is the probability per message, in parts per million.
- */
+/** The links of a fault. Default: all between nodes. A client's need its name, or `clients`. */
+export type Links = {
+  /** Only the links of these nodes and clients, in both directions. */
+  readonly between?: readonly NodeRef[];
+  /** Only the messages that these send. */
+  readonly from?: readonly NodeRef[];
+  /** Only the messages that are sent to these. */
+  readonly to?: readonly NodeRef[];
+  /** An end of a link that is not named may be a client too. */
+  readonly clients?: true;
+};
+
+/** Faults of links. `ppm` is the probability per message, in parts per million. */
 export type MessageFault =
-  | { readonly kind: 'loss'; readonly ppm: number; readonly between?: readonly NodeRef[] }
-  | { readonly kind: 'duplicate'; readonly ppm: number; readonly between?: readonly NodeRef[] }
+  | (Links & { readonly kind: 'loss'; readonly ppm: number })
+  | (Links & { readonly kind: 'duplicate'; readonly ppm: number })
   /** Added to the link's own latency. */
-  | {
-      readonly kind: 'delay';
-      readonly medianUs: number;
-      readonly shape: LatencyShape;
-      readonly between?: readonly NodeRef[];
-    }
+  | (Links & { readonly kind: 'delay'; readonly medianUs: number; readonly shape: LatencyShape })
   /**
    * Delays some messages by up to `byUs`, so that later ones overtake them. On `fifo` links the
    * later ones wait too.
    */
-  | {
-      readonly kind: 'reorder';
-      readonly ppm: number;
-      readonly byUs: number;
-      readonly between?: readonly NodeRef[];
-    }
+  | (Links & { readonly kind: 'reorder'; readonly ppm: number; readonly byUs: number })
   /** A duplicate arrives 4 to 200 median latencies later. */
-  | { readonly kind: 'replay-old'; readonly ppm: number; readonly between?: readonly NodeRef[] };
+  | (Links & { readonly kind: 'replay-old'; readonly ppm: number });
 
 /** With `limit`, the fault spares nodes so that at most that many are down or paused. */
 export type NodeFault =
@@ -260,6 +259,8 @@ export type ByzantineNodeFault =
 export type HealFault = {
   readonly kind: 'heal';
   readonly what: 'all' | 'partitions' | 'messages' | 'nodes' | 'clocks' | 'disks' | 'liars';
+  /** Clocks keep what they have gained or lost by drift, because a correction would be a jump. */
+  readonly keepsOffsets?: true;
 };
 
 /** Ends one earlier fault. `forUs` schedules these. */

@@ -31,7 +31,6 @@ export {
   pick,
   programOf,
   replicasOf,
-  withOneLoss,
   type Draw,
 } from './draw.ts';
 export { isLying } from './effects/byzantine.ts';
@@ -71,6 +70,7 @@ export {
   writableKinds,
   writeFault,
 } from './kinds/table.ts';
+export { limitsOf, withinLimits, type DrawLimits } from './limits.ts';
 export { latestFaultText } from './undoing.ts';
 export type { WritableKind } from './kinds/table.ts';
 export {

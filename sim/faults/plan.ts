@@ -1,6 +1,7 @@
 /** Random fault plans: a timeline generated from fault rates when the run begins. */
-import { hashPlain, type Director, type World } from '../engine/index.ts';
-import { behaviourNames, type TimelineEntry } from './fault.ts';
+import { hashPlain, type Director, type FaultAction, type World } from '../engine/index.ts';
+import { behaviourNames, type Fault, type TimelineEntry } from './fault.ts';
+import { limitedFault, limitsOf } from './limits.ts';
 import { Timeline } from './timeline.ts';
 import type { Lasting, PlanPart } from './kinds/row.ts';
 import { kindsWith, rowOf } from './kinds/table.ts';
@@ -19,12 +20,21 @@ export interface PlanConfig {
 
 const SECOND = 1_000_000;
 
+/** A field in the fault would change the hash of every run with random faults. */
+const endsOfPlans = new WeakSet<FaultAction>();
+
 /**
  * Generates a plan. Each fault has its own draws for each second, so adding or removing one does
  * not shift the others. Two equal entries get equal draws and act as one.
  */
 export function drawPlan(world: World, config: PlanConfig): TimelineEntry[] {
-  const { faults, healAtUs } = config;
+  const { healAtUs } = config;
+  const { driftBoundPpm = null } = limitsOf(world.config, false);
+  // A protocol that depends on clocks need not survive a jump, nor the correction of a drift.
+  const hasJumps = driftBoundPpm === null;
+  const faults = config.faults
+    .filter(({ fault }) => hasJumps || fault.kind !== 'clock-step')
+    .map((planned) => ({ ...planned, fault: limitedFault(planned.fault, { driftBoundPpm }) }));
   const drawn: { readonly us: number; readonly entry: TimelineEntry }[] = [];
   for (const { fault, perSecondPpm, leastUs, mostUs } of faults) {
     const stream = hashPlain(world.draws.streams.faults, fault);
@@ -41,7 +51,14 @@ export function drawPlan(world: World, config: PlanConfig): TimelineEntry[] {
   // The sort is stable, so simultaneous faults keep the order of the plan.
   const entries = drawn.toSorted((a, b) => a.us - b.us).map(({ entry }) => entry);
   const trigger = { type: 'at', us: healAtUs } as const;
-  return [...entries, { trigger, fault: { kind: 'heal', what: 'all' } }];
+  const heal: Fault = { kind: 'heal', what: 'all', ...(!hasJumps && { keepsOffsets: true }) };
+  if (config.faults.length > 0) endsOfPlans.add(heal);
+  return [...entries, { trigger, fault: heal }];
+}
+
+/** Whether this is the `heal` with which random faults end. */
+export function endsRandomFaults(action: FaultAction): boolean {
+  return endsOfPlans.has(action);
 }
 
 /** A director that generates its plan when the run begins. */

@@ -1,6 +1,15 @@
-/** A fault may find nothing to undo: a `heal` came first, or a shrink has removed its start. */
+/**
+ * The text of a fault where it depends on the world. An end may find nothing to undo, because a
+ * `heal` came first or a shrink has removed its start. Or it may leave other faults in force.
+ */
 import type { FaultAction, World } from '../engine/index.ts';
+import { problemsOf } from './effects/disks.ts';
+import { LinkRule, sparesClients } from './effects/links.ts';
+import type { Fault, MessageFault } from './fault.ts';
+import { list, ms } from './format.ts';
+import { linkKinds } from './kinds/links.ts';
 import { familyOf, faultText } from './kinds/table.ts';
+import { endsRandomFaults } from './plan.ts';
 
 /** Like `faultText`, for the world's latest fault. It tells the end only of what was in force. */
 export function latestFaultText(world: World, done: FaultAction): string | null {
@@ -12,7 +21,32 @@ export function latestFaultText(world: World, done: FaultAction): string | null 
   }
   // The stall of a failpoint outlasts a `heal`.
   const isIdle = kind === 'end' && what !== 'failpoint' && !lastUnhealed(world, what as string);
-  return isIdle ? null : faultText(done, length);
+  const text = isIdle ? null : faultText(done, length);
+  if (text === null) return null;
+  if (kind === 'end') return partialEndText(world, done['fault'] as Fault) ?? text;
+  if (world.struck !== null && endsRandomFaults(world.struck.action))
+    return `the random faults end, and so do all others: ${text}`;
+  const isSparing = kind in linkKinds && sparesClients(world, done as MessageFault);
+  return isSparing ? `${text}; the links of clients are spared` : text;
+}
+
+/** Null if no other fault of its sort goes on where this one has ended. */
+function partialEndText(world: World, fault: Fault): string | null {
+  if (fault.kind in linkKinds) {
+    const goesOn = world.network.inForce.some((rule) => rule instanceof LinkRule);
+    return goesOn ? `the ${fault.kind} fault ends, and other link faults go on` : null;
+  }
+  if (fault.kind !== 'disk' && fault.kind !== 'clock-step') return null;
+  const nodes = world.nodes.filter(({ id }) => fault.nodes.includes(id));
+  const names = list(fault.nodes);
+  if (fault.kind === 'disk') {
+    const left = new Set(nodes.flatMap(({ disk }) => problemsOf(disk)));
+    return left.size === 0
+      ? null
+      : `one disk fault of ${names} ends; still in force: ${list([...left])}`;
+  }
+  const isWrong = nodes.some(({ clock }) => clock.read(world.now) !== world.now);
+  return isWrong ? `the clock jump of ${ms(fault.byUs)} at ${names} is undone` : null;
 }
 
 /** The last earlier fault of a kind, at `node` if given. Null if a `heal` has ended it. */

@@ -33,6 +33,7 @@ export const keyUses: Readonly<Record<ScenarioKey, readonly KindOfNodes[]>> = {
   state_machine: ['built-in'],
   mutants: ['built-in', 'module'],
   earlier_bugs: ['built-in', 'module'],
+  earlier_faults: ALL,
   initial: ['built-in', 'module'],
   problem_type: ALL,
 

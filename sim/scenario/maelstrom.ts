@@ -1,5 +1,5 @@
 /** What a `maelstrom` section means for the rest of its scenario: nodes, clients, time, faults. */
-import { entriesOf, pick, withOneLoss } from '../faults/index.ts';
+import { entriesOf, pick, withinLimits } from '../faults/index.ts';
 import type { Draw, FaultModel, FaultName, TimedFault } from '../faults/index.ts';
 import { formatDuration } from '../support/values/index.ts';
 import type { Located } from './check/issues.ts';
@@ -133,5 +133,5 @@ export function drawNemesis(model: FaultModel, config: MaelstromConfig, draw: Dr
     faults.push(...entriesOf(draft, model[kind] ?? [], serversOf(config)));
     atMs += forMs;
   }
-  return withOneLoss(faults);
+  return withinLimits(faults);
 }

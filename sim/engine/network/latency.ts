@@ -42,8 +42,8 @@ const EXPONENTIAL: Quantiles = [
 
 /**
  * A random latency in microseconds. `draw(bound)` returns uniform integers. `spread` is in
- * thousandths of the median: half the width of `uniform`, or three standard deviations of `normal`
- * (an Irwin-Hall sum of four uniform draws). The other shapes ignore it.
+ * thousandths of the median: half the width of `uniform` and of `normal`, which is an Irwin-Hall
+ * sum of four uniform draws. The other shapes ignore it.
  */
 export function latencyOf(
   shape: LatencyShape,

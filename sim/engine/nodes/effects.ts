@@ -7,7 +7,7 @@ import type { Finding } from '../monitor.ts';
 import { clone, pick } from '../clone.ts';
 import { copierOf, type Copier } from './copier.ts';
 import type { Disk, WithPageCache } from './disk.ts';
-import { EventKind, LONGEST_US, type Answer } from '../event.ts';
+import { EventKind, LONGEST_US, type Answer, type PendingEvent } from '../event.ts';
 import { noteHit, type Mark } from '../hits.ts';
 import type { DnsView } from '../network/kernel.ts';
 import { keysUnderWay } from '../network/streams.ts';
@@ -29,7 +29,7 @@ import type {
   WriteToken,
 } from '../protocol.ts';
 import { isValid, signAs } from './signatures.ts';
-import { LONGEST_WORK_US } from './background.ts';
+import { isWork, LONGEST_WORK_US } from './background.ts';
 import type { World } from '../world-interface.ts';
 import { EndlessError } from '../steps.ts';
 import { programWorkOf } from '../work.ts';
@@ -410,6 +410,21 @@ export function startSync(world: World, node: NodeRuntime): void {
   disk.syncing = last < 0 ? disk.writes.length : last + 1;
   const at = world.now + Math.max(1, syncTime(world, disk));
   world.schedule.add(EventKind.disk, at, node.index, -1, null, '', '', world.eventIndex);
+}
+
+/** The disk has become faster, so its sync in progress ends no later than one that began now. */
+export function hastenSync(world: World, { disk, index }: NodeRuntime): void {
+  const { schedule, now, config } = world;
+  const at = now + Math.max(1, config.disk.syncUs + disk.faults.slowUs);
+  const late: PendingEvent[] = [];
+  schedule.each((event) => {
+    const isSync = event.kind === EventKind.disk && event.actor === index && !isWork(event);
+    if (isSync && event.at > at) late.push(event);
+  });
+  for (const event of late) {
+    schedule.remove(event);
+    schedule.add(EventKind.disk, at, index, -1, null, '', '', event.cause);
+  }
 }
 
 /** A page cache has refused what did not fit, so a full disk can sync the rest. */

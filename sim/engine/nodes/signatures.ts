@@ -6,7 +6,8 @@ import type { World } from '../world-interface.ts';
 /** Signs as a node or a client. The caller must be entitled to the signer's secret. */
 export function signAs(world: World, signer: string, payload: Plain): Signature {
   const secret = hashPlain(world.draws.streams.signatures, signer);
-  return { signer, tag: finish(hashPlain(secret, payload)) };
+  const isExact = world.config.hasEarlierFaults !== true;
+  return { signer, tag: finish(hashPlain(secret, payload, 0, isExact)) };
 }
 
 /** Returns a function that verifies a signature. Verifying needs no secret. */

@@ -5,8 +5,9 @@ import { ByzantineAdversary, type ActiveBehaviours } from '../byzantine/state.ts
 import type { ByzantineFault, Fault, ByzantineNodeFault } from '../fault.ts';
 import { drawFault, namesOf, resolve, resolveNodes, shuffled } from '../nodes.ts';
 import type { Performed } from '../performed.ts';
+import { switchOn } from '../spans.ts';
 
-/** Activates behaviours, unless the same ones are already active at these nodes. */
+/** Activates behaviours, or prolongs them if the same ones are active at these nodes. */
 export function performByzantine(world: World, fault: ByzantineFault): Performed {
   const adversary = adversaryOf(world);
   const nodes = resolveNodes(world, fault.nodes);
@@ -15,9 +16,11 @@ export function performByzantine(world: World, fault: ByzantineFault): Performed
   const done: ByzantineFault = { ...fault, nodes: namesOf(world, nodes), to: namesOf(world, to) };
   if (nodes.length === 0) return { done, undo: null };
   if (fault.behaviours.includes('collude')) adversary.collude(nodes);
-  if (adversary.active.some((other) => isSame(other, done))) return { done, undo: null };
-  adversary.active = [...adversary.active, { nodes, fault: done, to, substitutions: new Map() }];
-  return { done, undo: { kind: 'end', what: 'byzantine', fault: done } };
+  const wasOn = adversary.active.some((other) => isSame(other, done));
+  if (!wasOn)
+    adversary.active = [...adversary.active, { nodes, fault: done, to, substitutions: new Map() }];
+  const needsEnd = switchOn(world, behavioursName(done), fault, wasOn);
+  return { done, undo: needsEnd ? { kind: 'end', what: 'byzantine', fault: done } : null };
 }
 
 /** Ends one fault's behaviours, or all; returns what they were. */
@@ -79,6 +82,9 @@ function drawnHalf(world: World, byzantine: readonly number[]): number[] {
 }
 
 function isSame({ fault }: ActiveBehaviours, other: ByzantineFault): boolean {
-  const words = ({ nodes, behaviours }: ByzantineFault) => `${nodes.join()} ${behaviours.join()}`;
-  return words(fault) === words(other);
+  return behavioursName(fault) === behavioursName(other);
+}
+
+export function behavioursName({ nodes, behaviours }: ByzantineFault): string {
+  return `byzantine ${nodes.join()} ${behaviours.join()}`;
 }

@@ -1,24 +1,52 @@
 /** Disk faults: faked fsync, torn or lost writes, corruption, and slow, full or failing disks. */
-import { crash, kill, noteHit, startSync, type World } from '../../engine/index.ts';
-import { victims } from './nodes.ts';
+import {
+  crash,
+  hastenSync,
+  kill,
+  noteHit,
+  startSync,
+  type Disk,
+  type FaultSpan,
+  type World,
+} from '../../engine/index.ts';
+import { downUntilEnd, targetsOf, victims } from './nodes.ts';
 import type { CorruptFault, DiskFault } from '../fault.ts';
 import { drawFault, namesOf, resolveNodes } from '../nodes.ts';
 import type { Performed } from '../performed.ts';
+import { addSetting, addSpan, dropSpans, endSpan, spansOf } from '../spans.ts';
+
+type Problem = Exclude<DiskFault['problem'], 'lose-unsynced'>;
+
+/** The field of a disk's faults that each problem sets, apart from `slow`. */
+const flags = {
+  'lying-fsync': 'lyingFsync',
+  'torn-write': 'tornWrite',
+  'corrupt-entry': 'corruptEntry',
+  full: 'full',
+  failing: 'failing',
+} as const;
+
+const problems: readonly Problem[] = [
+  'lying-fsync',
+  'torn-write',
+  'corrupt-entry',
+  'slow',
+  'full',
+  'failing',
+];
+
+const spanOf = (problem: Problem, node: string): string => `disk ${problem} ${node}`;
 
 export function performDisk(world: World, fault: DiskFault): Performed {
   const { problem } = fault;
   if (problem === 'lose-unsynced') {
-    const actors = resolveNodes(world, fault.nodes, ({ status }) => status !== 'down');
-    const lost = victims(world, actors, fault.limit);
+    const { running, down } = targetsOf(world, fault.nodes);
+    const lost = victims(world, running, fault.limit);
     for (const node of lost) crash(world, node);
-    const nodes = namesOf(world, lost);
-    return {
-      done: { ...fault, nodes },
-      undo: nodes.length === 0 ? null : { kind: 'restart', nodes },
-    };
+    return downUntilEnd(world, fault, lost, down);
   }
   const actors = resolveNodes(world, fault.nodes);
-  for (const node of actors) begin(world, node, problem, fault.byUs ?? 0);
+  for (const node of actors) begin(world, node, problem, fault);
   const done = { ...fault, nodes: namesOf(world, actors) };
   return { done, undo: actors.length === 0 ? null : { kind: 'end', what: 'disk', fault: done } };
 }
@@ -29,7 +57,7 @@ interface WithFiles {
 }
 
 export function performCorrupt(world: World, fault: CorruptFault): Performed {
-  const running = resolveNodes(world, fault.nodes, ({ status }) => status !== 'down');
+  const { running, down } = targetsOf(world, fault.nodes);
   const actors = victims(world, running);
   const [protocol, choose] = [
     world.protocol as WithFiles,
@@ -43,11 +71,7 @@ export function performCorrupt(world: World, fault: CorruptFault): Performed {
       else if (disk.content !== null) disk.settle(protocol.corrupt(id, disk.content, choose));
     });
   }
-  const nodes = namesOf(world, actors);
-  return {
-    done: { ...fault, nodes },
-    undo: nodes.length === 0 ? null : { kind: 'restart', nodes },
-  };
+  return downUntilEnd(world, fault, actors, down);
 }
 
 /** An action may find nothing to damage. */
@@ -56,83 +80,73 @@ function damage(world: World, node: number, action: () => unknown): void {
   if (disk.changes(action)) noteHit(world, 'damage', id);
 }
 
-/** Ends one problem of some disks, or with null all problems. Returns the affected nodes. */
-export function endDiskProblems(world: World, only: DiskFault | null = null): string[] {
-  const actors =
-    only === null ? world.nodes.map(({ index }) => index) : resolveNodes(world, only.nodes);
-  return namesOf(
-    world,
-    actors.filter((node) => end(world, node, only?.problem ?? null)),
-  );
+/** Ends one fault. Its problem stays where another fault has the same. */
+export function endDiskFault(world: World, fault: DiskFault): void {
+  const problem = fault.problem as Problem;
+  for (const index of resolveNodes(world, fault.nodes)) {
+    const others = endSpan(world, spanOf(problem, world.own(index).id), fault.byUs);
+    if (others.length === 0) end(world, index, problem);
+    else if (problem === 'slow') setDelay(world, index, longestOf(others));
+  }
 }
 
-function begin(
-  world: World,
-  index: number,
-  problem: Exclude<DiskFault['problem'], 'lose-unsynced'>,
-  byUs: number,
-): void {
-  const { disk, status } = world.own(index);
-  switch (problem) {
-    case 'lying-fsync':
-      disk.faults.lyingFsync = true;
-      break;
-    case 'torn-write':
-      disk.faults.tornWrite = true;
-      break;
-    case 'corrupt-entry':
-      // A running node's next write would hide the damage, so it is applied at the next crash.
-      if (status === 'down')
-        damage(world, index, () => disk.damage((bound) => drawFault(world, bound)));
-      else disk.faults.corruptEntry = true;
-      break;
-    case 'slow':
-      disk.faults.slowUs = byUs;
-      break;
-    case 'full':
-      disk.faults.full = true;
-      break;
-    case 'failing':
-      disk.faults.failing = true;
-      break;
+/** Ends all problems of all disks. Returns the nodes that had one. */
+export function healDisks(world: World): string[] {
+  const healed = [...world.nodes.keys()].filter((index) => {
+    const { disk, id } = world.own(index);
+    disk.failpoints = disk.failpoints.filter(({ point }) => point.left === 0);
+    for (const problem of problems) dropSpans(world, spanOf(problem, id));
+    return problems.filter((problem) => end(world, index, problem)).length > 0;
+  });
+  return namesOf(world, healed);
+}
+
+export function problemsOf(disk: Disk): Problem[] {
+  return problems.filter((problem) => hasProblem(disk, problem));
+}
+
+function hasProblem({ faults }: Disk, problem: Problem): boolean {
+  return problem === 'slow' ? faults.slowUs > 0 : faults[flags[problem]] === true;
+}
+
+function begin(world: World, index: number, problem: Problem, fault: DiskFault): void {
+  const { disk, status, id } = world.own(index);
+  const name = spanOf(problem, id);
+  if (!hasProblem(disk, problem)) dropSpans(world, name);
+  if (problem === 'slow') {
+    const { byUs = 0 } = fault;
+    addSetting(world, name, fault, byUs);
+    setDelay(world, index, Math.max(byUs, longestOf(spansOf(world, name))));
+    return;
   }
+  addSpan(world, name, fault);
+  // A running node's next write would hide the damage, so it is applied at the next crash.
+  if (problem === 'corrupt-entry' && status === 'down')
+    damage(world, index, () => disk.damage((bound) => drawFault(world, bound)));
+  else disk.faults[flags[problem]] = true;
 }
 
 /** Returns whether there was something to end. */
-function end(world: World, index: number, problem: DiskFault['problem'] | null): boolean {
+function end(world: World, index: number, problem: Problem): boolean {
   const node = world.own(index);
-  const { faults } = node.disk;
-  const wanted = (one: DiskFault['problem'], isThere: boolean) =>
-    isThere && (problem === null || problem === one);
-  let ended = false;
-  if (problem === null)
-    node.disk.failpoints = node.disk.failpoints.filter(({ point }) => point.left === 0);
-  if (wanted('lying-fsync', faults.lyingFsync)) {
-    faults.lyingFsync = false;
-    node.disk.flush();
-    ended = true;
-  }
-  if (wanted('torn-write', faults.tornWrite)) {
-    faults.tornWrite = false;
-    ended = true;
-  }
-  if (wanted('corrupt-entry', faults.corruptEntry)) {
-    faults.corruptEntry = false;
-    ended = true;
-  }
-  if (wanted('slow', faults.slowUs > 0)) {
-    faults.slowUs = 0;
-    ended = true;
-  }
-  if (wanted('full', faults.full)) {
-    faults.full = false;
-    startSync(world, node);
-    ended = true;
-  }
-  if (wanted('failing', faults.failing === true)) {
-    delete faults.failing;
-    startSync(world, node);
-    ended = true;
-  }
-  return ended;
+  const { disk } = node;
+  if (!hasProblem(disk, problem)) return false;
+  if (problem === 'slow') setDelay(world, index, 0);
+  else if (problem === 'failing') delete disk.faults.failing;
+  else disk.faults[flags[problem]] = false;
+  if (problem === 'lying-fsync') disk.flush();
+  if (problem === 'full' || problem === 'failing') startSync(world, node);
+  return true;
+}
+
+function longestOf(spans: readonly FaultSpan[]): number {
+  return Math.max(0, ...spans.map(({ amount }) => amount));
+}
+
+/** A sync in progress must not outlive the fault that has slowed it. */
+function setDelay(world: World, index: number, slowUs: number): void {
+  const node = world.own(index);
+  const isFaster = slowUs < node.disk.faults.slowUs;
+  node.disk.faults.slowUs = slowUs;
+  if (isFaster && world.config.hasEarlierFaults !== true) hastenSync(world, node);
 }

@@ -3,6 +3,7 @@ import { kill, pass, type Rule, type World } from '../../engine/index.ts';
 import type { DnsFault, NewAddressFault } from '../fault.ts';
 import { namesOf, resolveNodes } from '../nodes.ts';
 import type { Performed } from '../performed.ts';
+import { switchOn } from '../spans.ts';
 import { LINK_RULE } from './links.ts';
 
 /** It is a network rule that passes every packet, so that `heal: messages` ends it. */
@@ -13,18 +14,20 @@ export function performDns(world: World, fault: DnsFault): Performed {
     return { done: { ...fault, skipped: 'there is no such node' }, undo: null };
   }
   const done: DnsFault = { kind: 'dns', nodes, ...(to !== undefined && { to }) };
-  const name = ruleName(done);
-  if (nodes.length === 0 || world.network.has(name)) return { done, undo: null };
+  if (nodes.length === 0) return { done, undo: null };
+  const name = dnsRuleName(done);
+  const wasOn = world.network.has(name);
   const rule: Rule = { name, dns: { nodes, to: to ?? null }, judge: () => pass, fork: () => rule };
-  world.network.add(rule);
-  return { done, undo: { kind: 'end', what: 'dns', fault: done } };
+  if (!wasOn) world.network.add(rule);
+  const needsEnd = switchOn(world, name, fault, wasOn);
+  return { done, undo: needsEnd ? { kind: 'end', what: 'dns', fault: done } : null };
 }
 
 export function endDns(world: World, fault: DnsFault): void {
-  world.network.remove((name) => name === ruleName(fault));
+  world.network.remove((name) => name === dnsRuleName(fault));
 }
 
-function ruleName({ nodes, to }: DnsFault): string {
+export function dnsRuleName({ nodes, to }: DnsFault): string {
   return `${LINK_RULE}dns ${to === undefined ? 'fails at' : `gives ${to} for`} ${nodes.join(',')}`;
 }
 

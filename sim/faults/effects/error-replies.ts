@@ -5,6 +5,7 @@ import type { Rule, Verdict, World } from '../../engine/index.ts';
 import type { ErrorReplyFault } from '../fault.ts';
 import { namesOf, resolveNodes } from '../nodes.ts';
 import type { Performed } from '../performed.ts';
+import { addSpan, dropSpans } from '../spans.ts';
 import { LINK_RULE } from './links.ts';
 
 const ALL_REQUESTS = Number.MAX_SAFE_INTEGER;
@@ -15,7 +16,7 @@ function planOf(fault: ErrorReplyFault): ErrorPlan {
   return { http, redis, skip, count, ...(early && { early }), ...(locks && { locks }) };
 }
 
-function ruleName(fault: ErrorReplyFault): string {
+export function errorRuleName(fault: ErrorReplyFault): string {
   const { http, redis, skip } = planOf(fault);
   const flags = (['early', 'locks'] as const).filter((flag) => fault[flag] === true);
   const which = [`${fault.count ?? 'all'} after ${skip}`, ...flags].join(', ');
@@ -30,7 +31,7 @@ class ErrorReplyRule implements Rule, ErrorSource {
   private requests: number;
 
   constructor(fault: ErrorReplyFault, requests = 0) {
-    this.name = ruleName(fault);
+    this.name = errorRuleName(fault);
     this.fault = fault;
     this.requests = requests;
   }
@@ -69,12 +70,15 @@ export function performErrorReply(world: World, fault: ErrorReplyFault): Perform
   if (fault.hit !== undefined) return { done: fault, undo: null };
   const done = { ...fault, nodes: namesOf(world, resolveNodes(world, fault.nodes)) };
   if (done.nodes.length === 0) return { done, undo: null };
-  world.network.add(new ErrorReplyRule(done));
+  const rule = new ErrorReplyRule(done);
+  if (!world.network.has(rule.name)) dropSpans(world, rule.name);
+  addSpan(world, rule.name, fault);
+  world.network.add(rule);
   return { done, undo: { kind: 'end', what: 'error-reply', fault: done } };
 }
 
 export function endErrorReply(world: World, fault: ErrorReplyFault): void {
-  world.network.remove((name) => name === ruleName(fault));
+  world.network.remove((name) => name === errorRuleName(fault));
 }
 
 /** Whether some server refuses requests however often they are repeated. */

@@ -1,9 +1,10 @@
 /** Link faults: loss, duplicates, delay, reordering, old packets. Each is one rule. */
 import { drop, latencyOf, pass } from '../../engine/index.ts';
 import type { Packet, Rule, Verdict, World } from '../../engine/index.ts';
-import type { MessageFault } from '../fault.ts';
+import type { Links, MessageFault } from '../fault.ts';
 import { namesOf, resolve } from '../nodes.ts';
 import type { Performed } from '../performed.ts';
+import { switchOn } from '../spans.ts';
 
 /** Traces hold the names of rules, so this word is part of their format. */
 export const LINK_RULE = 'weather: ';
@@ -33,7 +34,7 @@ export class LinkRule implements Rule {
     const { network } = world;
     this.name = linkRuleName(fault);
     this.fault = fault;
-    this.touches = linksOf(world, fault.between);
+    this.touches = linksOf(world, fault);
     this.world = {
       spread: network.config.spread,
       medianUs: (from, to) => network.medianUs(from, to),
@@ -91,14 +92,18 @@ export class LinkRule implements Rule {
   }
 }
 
-/** Starts a link fault, unless an equal one is active. */
+/** Starts a link fault, or prolongs an equal one. */
 export function performLinkFault(world: World, fault: MessageFault): Performed {
-  const { between } = fault;
-  const done: MessageFault =
-    between === undefined ? fault : { ...fault, between: namesOf(world, resolve(world, between)) };
-  if (world.network.has(linkRuleName(done))) return { done, undo: null };
-  world.network.add(new LinkRule(world, done));
-  return { done, undo: { kind: 'end', what: done.kind, fault: done } };
+  const done = { ...fault };
+  for (const field of ['between', 'from', 'to'] as const) {
+    const refs = fault[field];
+    if (refs !== undefined) done[field] = namesOf(world, resolve(world, refs));
+  }
+  const name = linkRuleName(done);
+  const wasOn = world.network.has(name);
+  if (!wasOn) world.network.add(new LinkRule(world, done));
+  const needsEnd = switchOn(world, name, fault, wasOn);
+  return { done, undo: needsEnd ? { kind: 'end', what: done.kind, fault: done } : null };
 }
 
 /** Ends one link fault, or all, and returns their names. Messages in flight still arrive. */
@@ -110,25 +115,38 @@ export function endLinkFaults(world: World, only: MessageFault | null = null): s
   return gone.map((name) => name.slice(LINK_RULE.length));
 }
 
-/** Selects links between nodes: all, or those of `between`. A client's links must be named. */
-function linksOf(
-  world: World,
-  between: readonly string[] | undefined,
-): (from: number, to: number) => boolean {
-  const nodes = world.nodes.length;
-  if (between === undefined) return (from, to) => from < nodes && to < nodes;
-  const named = new Uint8Array(world.actors);
-  for (const actor of resolve(world, between)) named[actor] = 1;
-  return (from, to) => {
-    if (from >= nodes) return named[from] === 1;
-    if (to >= nodes) return named[to] === 1;
-    return named[from] === 1 || named[to] === 1;
+/** Whether a reader could wrongly take the links of clients to be among those of the fault. */
+export function sparesClients(world: World, { between, from, to, clients }: Links): boolean {
+  if (world.clients.length === 0 || clients === true || (from && to)) return false;
+  const named = resolve(world, between ?? from ?? to ?? []);
+  return named.every((actor) => actor < world.nodes.length);
+}
+
+/** Selects the links of a fault. It has those of a client only by name, or with `clients`. */
+function linksOf(world: World, links: Links): (from: number, to: number) => boolean {
+  const isNode = (actor: number): boolean => actor < world.nodes.length;
+  const isAny = (actor: number): boolean => links.clients === true || isNode(actor);
+  const among = (refs: readonly string[] | undefined): ((actor: number) => boolean) => {
+    if (refs === undefined) return isAny;
+    const named = new Uint8Array(world.actors);
+    for (const actor of resolve(world, refs)) named[actor] = 1;
+    return (actor) => named[actor] === 1;
   };
+  if (links.between === undefined) {
+    const [isSender, isReceiver] = [among(links.from), among(links.to)];
+    return (from, to) => isSender(from) && isReceiver(to);
+  }
+  const isNamed = among(links.between);
+  return (from, to) => (isNamed(from) && isAny(to)) || (isNamed(to) && isAny(from));
 }
 
 /** `weather: loss 100000 ppm at n1`. Equal faults have equal names. */
 export function linkRuleName(fault: MessageFault): string {
-  const where = fault.between === undefined ? '' : ` at ${fault.between.join(',')}`;
+  const ends = { at: fault.between, from: fault.from, to: fault.to };
+  const named = Object.entries(ends).map(([word, names]) =>
+    names ? ` ${word} ${names.join()}` : '',
+  );
+  const where = named.join('') + (fault.clients === true ? ' with clients' : '');
   switch (fault.kind) {
     case 'delay':
       return `${LINK_RULE}delay ${fault.medianUs} us ${fault.shape}${where}`;

@@ -5,42 +5,57 @@ import {
   kill,
   pause,
   resume,
+  type FaultAction,
   type NodeRuntime,
   type World,
 } from '../../engine/index.ts';
 import type { DestroyFault, NodeFault } from '../fault.ts';
-import { namesOf, resolveNodes } from '../nodes.ts';
+import { namesOf, resolve, resolveNodes } from '../nodes.ts';
 import type { Performed } from '../performed.ts';
+import { endSpan, spansOf, switchOn } from '../spans.ts';
 
 type Kind<K extends NodeFault['kind']> = Extract<NodeFault, { kind: K }>;
+type NodeTest = (node: NodeRuntime) => boolean;
 
 const isUp = (node: NodeRuntime) => node.status === 'up';
 const isDown = (node: NodeRuntime) => node.status === 'down' && !node.isDestroyed;
 const isPaused = (node: NodeRuntime) => node.status === 'paused';
 const isRunning = (node: NodeRuntime) => node.status !== 'down';
 
+/** The amount of these spans is the incarnation that they hold. */
+const pausedSpan = ({ id }: NodeRuntime): string => `paused ${id}`;
+const downSpan = ({ id }: NodeRuntime): string => `down ${id}`;
+const indicesOf = (nodes: readonly NodeRuntime[]): number[] => nodes.map(({ index }) => index);
+
 export function performCrash(world: World, fault: Kind<'crash'>): Performed {
-  const { limit } = fault;
-  const nodes = victims(world, resolveNodes(world, fault.nodes, isRunning), limit);
+  const { running, down } = targetsOf(world, fault.nodes);
+  const nodes = victims(world, running, fault.limit);
   for (const node of nodes) crash(world, node);
-  return stopped(world, fault, nodes, 'restart');
+  return downUntilEnd(world, fault, nodes, down);
 }
 
 export function performKill(world: World, fault: Kind<'kill'>): Performed {
-  const { limit, lives, nodes: named } = fault;
-  const isMeant = ({ id, incarnation }: NodeRuntime) =>
-    lives === undefined || lives[named.indexOf(id)] === incarnation;
-  const running = resolveNodes(world, named, (node) => isRunning(node) && isMeant(node));
-  // The kill that ends a grace period was counted with its `stop`.
-  const nodes = (lives === undefined ? victims : spare)(world, running, limit);
+  const { lives, ...done } = fault;
+  if (lives !== undefined) return endGracePeriod(world, done, lives);
+  const { running, down } = targetsOf(world, fault.nodes);
+  const nodes = victims(world, running, fault.limit);
   for (const node of nodes) kill(world, node);
-  const { lives: _, ...done } = fault;
-  return stopped(world, done, nodes, 'restart');
+  return downUntilEnd(world, fault, nodes, down);
+}
+
+/** This kill was counted with its `stop`, which also says when the nodes restart. */
+function endGracePeriod(world: World, fault: Kind<'kill'>, lives: readonly number[]): Performed {
+  const isMeant = (node: NodeRuntime) =>
+    isRunning(node) && lives[fault.nodes.indexOf(node.id)] === node.incarnation;
+  const nodes = resolveNodes(world, fault.nodes, isMeant);
+  for (const node of nodes) kill(world, node);
+  return { done: { ...fault, nodes: namesOf(world, nodes) }, undo: null };
 }
 
 /** A process without `onStop` ends immediately. A paused one does not see the signal. */
 export function performStop(world: World, fault: Kind<'stop'>): Performed {
-  const nodes = victims(world, resolveNodes(world, fault.nodes, isRunning), fault.limit);
+  const { running, down } = targetsOf(world, fault.nodes);
+  const nodes = victims(world, running, fault.limit);
   for (const node of nodes) {
     if (isUp(world.own(node)) && !world.nodeActions.stop(world.own(node))) kill(world, node);
   }
@@ -50,8 +65,9 @@ export function performStop(world: World, fault: Kind<'stop'>): Performed {
     const end = { kind: 'kill', nodes: namesOf(world, left), lives };
     world.scheduleFault(world.now + fault.graceUs, end);
   }
-  if (fault.restartUs !== undefined) restartOnExit(world, nodes, fault.restartUs);
-  return stopped(world, fault, nodes, 'restart');
+  if (fault.restartUs === undefined) return downUntilEnd(world, fault, nodes, down);
+  restartOnExit(world, nodes, fault.restartUs);
+  return stopped(world, fault, nodes, nodes, 'restart');
 }
 
 /** How often a supervisor checks whether a process that it has stopped has exited. */
@@ -86,7 +102,9 @@ export function performRestart(world: World, fault: Kind<'restart'>): Performed 
       isRunning(node) && lives[fault.nodes.indexOf(node.id)] === node.incarnation;
     restartOnExit(world, resolveNodes(world, fault.nodes, isStopping), POLL_US);
   }
-  const nodes = resolveNodes(world, fault.nodes, isDown).filter(() => spend(world, 'restarts'));
+  const nodes = released(world, fault.nodes, isDown, downSpan).filter(() =>
+    spend(world, 'restarts'),
+  );
   for (const node of nodes) world.start(node);
   return { done: { ...done, nodes: namesOf(world, nodes) }, undo: null };
 }
@@ -99,7 +117,7 @@ export function performWipe(world: World, fault: Kind<'wipe'>): Performed {
     crash(world, node);
     world.own(node).disk.wipe();
   }
-  return stopped(world, fault, nodes, 'restart');
+  return downUntilEnd(world, fault, nodes, []);
 }
 
 /** With a duration it is a wipe, which a restart ends. */
@@ -120,14 +138,19 @@ export function performDestroy(world: World, fault: DestroyFault): Performed {
 }
 
 export function performPause(world: World, fault: Kind<'pause'>): Performed {
-  const { limit } = fault;
-  const nodes = spare(world, resolveNodes(world, fault.nodes, isUp), limit);
+  const named = nodesNamed(world, fault.nodes, isUp);
+  const paused = indicesOf(named.filter(isPaused));
+  const nodes = spare(world, indicesOf(named.filter(isUp)), fault.limit);
   for (const node of nodes) pause(world, node);
-  return stopped(world, fault, nodes, 'resume');
+  const ending = [...nodes, ...paused].filter((index) => {
+    const node = world.nodes[index] as NodeRuntime;
+    return switchOn(world, pausedSpan(node), fault, paused.includes(index), node.incarnation);
+  });
+  return stopped(world, fault, nodes, ending, 'resume');
 }
 
 export function performResume(world: World, fault: Kind<'resume'>): Performed {
-  const nodes = resolveNodes(world, fault.nodes, isPaused);
+  const nodes = released(world, fault.nodes, isPaused, pausedSpan);
   for (const node of nodes) resume(world, node);
   return { done: { ...fault, nodes: namesOf(world, nodes) }, undo: null };
 }
@@ -162,12 +185,57 @@ export function victims(world: World, nodes: readonly number[], limit?: number):
   );
 }
 
+/** The nodes that `refs` name. `fits` only guides the choice of `{any}`. */
+function nodesNamed(world: World, refs: readonly string[], fits: NodeTest): NodeRuntime[] {
+  return resolve(world, refs, fits).flatMap((actor) => world.nodes[actor] ?? []);
+}
+
+/** The targets of a fault that ends processes. It may prolong the outage of those that are down. */
+export function targetsOf(
+  world: World,
+  refs: readonly string[],
+): Record<'running' | 'down', number[]> {
+  const named = nodesNamed(world, refs, isRunning);
+  return { running: indicesOf(named.filter(isRunning)), down: indicesOf(named.filter(isDown)) };
+}
+
+/** Keeps the nodes that were `hit` down until the fault ends, and those that another one holds. */
+export function downUntilEnd(
+  world: World,
+  fault: FaultAction,
+  hit: readonly number[],
+  down: readonly number[],
+): Performed {
+  const ending = [...hit, ...down].filter((index) => {
+    const node = world.nodes[index] as NodeRuntime;
+    const name = downSpan(node);
+    const wasOn = spansOf(world, name).some(({ amount }) => amount === node.incarnation);
+    return (wasOn || hit.includes(index)) && switchOn(world, name, fault, wasOn, node.incarnation);
+  });
+  return stopped(world, fault, hit, ending, 'restart');
+}
+
+/** The nodes that fit, without those that another fault holds for longer. */
+function released(
+  world: World,
+  refs: readonly string[],
+  fits: NodeTest,
+  spanOf: (node: NodeRuntime) => string,
+): number[] {
+  const free = nodesNamed(world, refs, fits).filter((node) => {
+    const others = endSpan(world, spanOf(node));
+    return !others.some(({ amount }) => amount === node.incarnation);
+  });
+  return indicesOf(free.filter(fits));
+}
+
 function stopped(
   world: World,
-  fault: NodeFault,
-  actors: readonly number[],
+  fault: FaultAction,
+  hit: readonly number[],
+  ending: readonly number[],
   by: 'restart' | 'resume',
 ): Performed {
-  const nodes = namesOf(world, actors);
-  return { done: { ...fault, nodes }, undo: nodes.length === 0 ? null : { kind: by, nodes } };
+  const undo = ending.length === 0 ? null : { kind: by, nodes: namesOf(world, ending) };
+  return { done: { ...fault, nodes: namesOf(world, hit) }, undo };
 }

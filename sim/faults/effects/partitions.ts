@@ -5,6 +5,7 @@ import { isolatedNodes } from '../reach.ts';
 import type { PartitionFault } from '../fault.ts';
 import { namesOf } from '../nodes.ts';
 import type { Performed } from '../performed.ts';
+import { switchOn } from '../spans.ts';
 import { resolvePartition, seversOf, type ResolvedPartition, type Severs } from '../shapes.ts';
 
 const PREFIX = 'cut: ';
@@ -62,7 +63,7 @@ export class PartitionRule implements Rule {
   }
 }
 
-/** Starts a partition, unless an equal one is active. */
+/** Starts a partition, or prolongs an equal one. */
 export function performPartition(world: World, fault: PartitionFault): Performed {
   const { network } = world;
   if (fault.kind === 'random-partition' && activePartitions(world).length > 0) {
@@ -71,12 +72,16 @@ export function performPartition(world: World, fault: PartitionFault): Performed
   const partition = resolvePartition(world, fault);
   if (partition === null)
     return { done: { ...fault, skipped: 'it would cut nothing' }, undo: null };
-  if (network.has(partitionName(partition))) return { done: partition, undo: null };
+  const name = partitionName(partition);
+  const undo = { kind: 'end', what: partition.kind, fault: partition } as const;
+  const wasOn = network.has(name);
+  const needsEnd = switchOn(world, name, fault, wasOn);
+  if (wasOn) return { done: partition, undo: needsEnd ? undo : null };
   const rule = new PartitionRule(world, partition);
   network.add(rule);
   cutWrites(world, rule.severs);
   logPartitions(world, 'partition_detected');
-  return { done: partition, undo: { kind: 'end', what: partition.kind, fault: partition } };
+  return { done: partition, undo };
 }
 
 /** Ends one partition, or all, and returns their names. */

@@ -4,6 +4,7 @@ import type { AnyMessage, Packet, Rule, Verdict, World } from '../../engine/inde
 import type { StallFault } from '../fault.ts';
 import { namesOf, resolveNodes } from '../nodes.ts';
 import type { Performed } from '../performed.ts';
+import { switchOn } from '../spans.ts';
 import { LINK_RULE } from './links.ts';
 
 interface Stall {
@@ -23,7 +24,8 @@ export class StallRule implements Rule {
   readonly name: string;
   readonly touches: Stall['touches'];
   private readonly stall: Stall;
-  private held: string | null;
+  /** The connection that it has picked. */
+  held: string | null;
 
   constructor(stall: Stall, held: string | null = null) {
     [this.name, this.touches, this.stall, this.held] = [stall.name, stall.touches, stall, held];
@@ -54,14 +56,15 @@ export class StallRule implements Rule {
 
 export const stallName = ({ nodes }: StallFault) => `${LINK_RULE}stall at ${nodes.join(',')}`;
 
-/** Starts a stall, unless one at the same nodes is active. */
+/** Starts a stall, or prolongs the one at the same nodes. */
 export function performStall(world: World, fault: StallFault): Performed {
   const { protocol, options, nodeIds, network } = world;
   const named = resolveNodes(world, fault.nodes);
   const done = { ...fault, nodes: namesOf(world, named) };
   const name = stallName(done);
   if (named.length === 0) return { done, undo: null };
-  if (network.has(name)) {
+  const active = network.inForce.find((rule) => rule.name === name) as StallRule | undefined;
+  if (!switchOn(world, name, fault, active !== undefined)) {
     const skipped = { ...done, skipped: 'one is stalled already' };
     return { done: skipped, undo: null };
   }
@@ -75,7 +78,7 @@ export function performStall(world: World, fault: StallFault): Performed {
     (message.stream.reset === true ||
       protocol.kernel?.retransmission(message, options, nodeIds[from] as string).isProbe === true);
   const untilUs = forUs === undefined ? null : world.now + forUs;
-  network.add(new StallRule({ name, touches, isOfKernel, untilUs }));
+  network.add(new StallRule({ name, touches, isOfKernel, untilUs }, active?.held));
   return { done, undo: { kind: 'end', what: 'stall', fault: done } };
 }
 

@@ -8,6 +8,7 @@ import {
   probability,
 } from '../../support/values/index.ts';
 import {
+  behavioursName,
   endByzantine,
   performAmnesia,
   performByzantine,
@@ -81,7 +82,7 @@ export const byzantineKinds = {
     },
     perform: performByzantine,
     text: byzantineText,
-    end: { perform: endByzantine, text: byzantineEndText },
+    end: { perform: endByzantine, text: byzantineEndText, spanOf: behavioursName },
     need: 'a Byzantine fault',
   },
   lie: {

@@ -11,6 +11,7 @@ import type { Aim, Rows, TimedFault } from './row.ts';
 const JUMP_UNIT_US = 250_000;
 const SKEW_UNIT_US = 2000;
 const MOST_UNITS = 20;
+export const MOST_CLOCK_ERROR_US = MOST_UNITS * JUMP_UNIT_US;
 
 /** Jepsen's ranges: jumps of 4 ms to 262 s, and strobes that switch every 1 ms to 1 s. */
 const SMALLEST_JUMP_US = 4000;
@@ -22,7 +23,7 @@ const MOST_STROBE_JUMPS = 16;
 export const clockKinds = {
   'clock-step': {
     title: 'clocks jump forwards or backwards',
-    ends: 'they show the correct time again',
+    ends: 'the jump is undone',
     family: 'clocks',
     appliesTo: 'clock',
     awaits: ({ nodes, byUs }) => (byUs === 0 ? [] : atNodes('wrong-time', nodes)),

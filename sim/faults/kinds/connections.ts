@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { nodeRef, nodeRefs } from '../../support/values/index.ts';
 import { performBlackhole, performBreak, performOneSidedBreak } from '../effects/connections.ts';
-import { endDns, performDns, performNewAddress } from '../effects/dns.ts';
+import { dnsRuleName, endDns, performDns, performNewAddress } from '../effects/dns.ts';
 import { endStall, performStall, stallName } from '../effects/stall.ts';
 import { list, verb } from '../format.ts';
 import {
@@ -86,7 +86,7 @@ export const connectionKinds = {
     text: ({ nodes }) =>
       `the next message ${nodes.length === 1 ? 'to or from' : 'between'} ${list(nodes)} stalls, ` +
       'and with it its connection',
-    end: { perform: endStall, text: () => 'the stalled connection goes on' },
+    end: { perform: endStall, text: () => 'the stalled connection goes on', spanOf: stallName },
     aimed: { stall: (aim) => during(aim, { kind: 'stall', nodes: [aim.node] }) },
   },
   dns: {
@@ -115,7 +115,7 @@ export const connectionKinds = {
         ? `the DNS lookups of ${list(nodes)} fail`
         : `${verb(nodes.length, 'the name', 'the names')} ${list(nodes)} now ` +
           `${verb(nodes.length, 'points', 'point')} to ${to}`,
-    end: { perform: endDns, text: () => 'DNS works again' },
+    end: { perform: endDns, text: () => 'DNS works again', spanOf: dnsRuleName },
     aimed: { dns: (aim) => during(aim, { kind: 'dns', nodes: [aim.node] }) },
   },
   'new-address': {

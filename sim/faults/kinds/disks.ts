@@ -1,7 +1,7 @@
 /** Disk faults: one kind with several problems, and the corruption of a file. */
 import { z } from 'zod';
 import { duration, formatDuration, nodeRefs } from '../../support/values/index.ts';
-import { endDiskProblems, performCorrupt, performDisk } from '../effects/disks.ts';
+import { endDiskFault, performCorrupt, performDisk } from '../effects/disks.ts';
 import type { DiskFault } from '../fault.ts';
 import { list, ms } from '../format.ts';
 import { anyNode, atNodes, during, form, lasting, nodesForm, ofNodes } from './row.ts';
@@ -62,7 +62,7 @@ export const diskKinds = {
     },
     perform: performDisk,
     text: (fault) => diskText(fault.problem, list(fault.nodes), fault.byUs ?? 0),
-    end: { perform: endDiskProblems, text: () => 'the disk is healthy again' },
+    end: { perform: endDiskFault, text: () => 'the disk is healthy again' },
     need: 'a faulty disk',
     aimed: {
       disk: (aim) => {

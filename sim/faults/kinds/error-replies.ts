@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import type { ErrorHit } from '../../engine/index.ts';
 import { nodeRefs } from '../../support/values/index.ts';
-import { endErrorReply, performErrorReply } from '../effects/error-replies.ts';
+import { endErrorReply, errorRuleName, performErrorReply } from '../effects/error-replies.ts';
 import type { ErrorReplyFault } from '../fault.ts';
 import { list } from '../format.ts';
 import { during, form, type Aim, type Rows } from './row.ts';
@@ -58,7 +58,7 @@ export const errorReplyKinds = {
     },
     perform: performErrorReply,
     text: ({ nodes, hit }) => (hit === undefined ? null : hitText(list(nodes), hit)),
-    end: { perform: endErrorReply, text: () => null },
+    end: { perform: endErrorReply, text: () => null, spanOf: errorRuleName },
     aimed: { 'error-reply': (aim) => during(aim, variantAt(aim)) },
   },
 } satisfies Partial<Rows>;

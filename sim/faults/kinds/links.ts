@@ -8,37 +8,45 @@ import {
   ppm,
   probability,
 } from '../../support/values/index.ts';
-import type { MessageFault } from '../fault.ts';
-import { endLinkFaults, performLinkFault, linkRuleName } from '../effects/links.ts';
+import type { Links, MessageFault } from '../fault.ts';
+import { endLinkFaults, linkRuleName, performLinkFault } from '../effects/links.ts';
 import { linkFaultsEnd, list, ms, percent } from '../format.ts';
 import { during, form, lasting, type Rows, type WrittenStep } from './row.ts';
 
-const between = nodeRefs
-  .optional()
-  .describe('Limits the fault to the links of these nodes. Default: all links.');
+const linkFields = {
+  between: nodeRefs
+    .optional()
+    .describe(
+      'Limits the fault to every link of these nodes, in both directions. Default: all links ' +
+        'between nodes. The links of a client are spared, unless it is named or `clients` is set.',
+    ),
+  from: nodeRefs.optional().describe('Limits it to the messages that these nodes or clients send.'),
+  to: nodeRefs.optional().describe('Limits it to the messages to these nodes or clients.'),
+  clients: z
+    .boolean()
+    .optional()
+    .describe("true: it also hits the links between its nodes and the workload's clients."),
+};
 const share = (what: string) => probability.describe(`The probability that a message ${what}.`);
 
-/** A probability, written as a bare number or with `between`. */
+/** A probability, written as a bare number or with its links. */
 function shareOnLinks(what: string) {
   return z
-    .union([share(what), z.strictObject({ probability: share(what), between })], {
+    .union([share(what), z.strictObject({ probability: share(what), ...linkFields })], {
       error: 'expected a probability, or { probability, between }',
     })
     .transform((value) => (typeof value === 'number' ? { probability: value } : value));
 }
 
 type Share = z.output<ReturnType<typeof shareOnLinks>>;
-const onLinks = (value: Share) => ({
-  ppm: ppm(value.probability),
-  ...(value.between === undefined ? {} : { between: value.between }),
-});
+const onLinks = (value: Share) => ({ ppm: ppm(value.probability), ...where(value) });
 
 const linkFault = {
   ends: 'the links return to their configured behaviour',
   family: 'messages',
   awaits: (fault: MessageFault) => [{ effect: 'rule', place: linkRuleName(fault) }] as const,
   perform: performLinkFault,
-  end: { perform: endLinkFaults, text: () => linkFaultsEnd },
+  end: { perform: endLinkFaults, text: () => linkFaultsEnd, spanOf: linkRuleName },
 } as const;
 
 export const linkKinds = {
@@ -54,7 +62,7 @@ export const linkKinds = {
       (value) => ({ kind: 'loss', ...onLinks(value) }),
     ),
     write: writeShare,
-    text: (fault) => `${percent(fault.ppm)} of the messages${betweenText(fault)} are lost`,
+    text: (fault) => `${percent(fault.ppm)} of the messages${linksText(fault)} are lost`,
     aimed: {
       loss: (aim) =>
         during(aim, { kind: 'loss', ppm: ((aim.variant % 9) + 1) * 100_000, between: [aim.node] }),
@@ -74,7 +82,7 @@ export const linkKinds = {
       (value) => ({ kind: 'duplicate', ...onLinks(value) }),
     ),
     write: writeShare,
-    text: (fault) => `${percent(fault.ppm)} of the messages${betweenText(fault)} arrive twice`,
+    text: (fault) => `${percent(fault.ppm)} of the messages${linksText(fault)} arrive twice`,
     need: 'a duplicated message',
     random: {
       part: 'messages',
@@ -93,7 +101,7 @@ export const linkKinds = {
             z.strictObject({
               median: duration.describe('The median extra latency.'),
               shape: latencyShape.optional(),
-              between,
+              ...linkFields,
             }),
           ],
           { error: 'expected a duration, or { median, shape, between }' },
@@ -102,16 +110,15 @@ export const linkKinds = {
       'links',
       (value) => {
         if (typeof value === 'number') return { kind: 'delay', medianUs: value, shape: 'uniform' };
-        const { median, shape, between } = value;
-        const where = between === undefined ? {} : { between };
-        return { kind: 'delay', medianUs: median, shape: shape ?? 'uniform', ...where };
+        const { median, shape = 'uniform' } = value;
+        return { kind: 'delay', medianUs: median, shape, ...where(value) };
       },
     ),
     write: (fault) => {
       const { medianUs, shape } = fault;
       return { delay: { median: formatDuration(medianUs), shape, ...where(fault) } };
     },
-    text: (fault) => `messages${betweenText(fault)} take about ${ms(fault.medianUs)} longer`,
+    text: (fault) => `messages${linksText(fault)} take about ${ms(fault.medianUs)} longer`,
     aimed: {
       delay: (aim) => {
         const delay = { kind: 'delay', shape: 'uniform', between: [aim.node] } as const;
@@ -139,7 +146,7 @@ export const linkKinds = {
         .strictObject({
           probability: share('is held back'),
           by: duration.describe('The longest time that a message is held back.'),
-          between,
+          ...linkFields,
         })
         .describe('Holds messages back, so that later ones overtake them.'),
       'links',
@@ -150,7 +157,7 @@ export const linkKinds = {
       return { reorder: { probability, by: formatDuration(fault.byUs), ...where(fault) } };
     },
     text: (fault) =>
-      `${percent(fault.ppm)} of the messages${betweenText(fault)} are held back and overtaken`,
+      `${percent(fault.ppm)} of the messages${linksText(fault)} are held back and overtaken`,
     random: {
       part: 'messages',
       faults: () => [lasting({ kind: 'reorder', ppm: 200_000, byUs: 100_000 }, 500_000, 3_000_000)],
@@ -168,8 +175,7 @@ export const linkKinds = {
       (value) => ({ kind: 'replay-old', ...onLinks(value) }),
     ),
     write: writeShare,
-    text: (fault) =>
-      `${percent(fault.ppm)} of the messages${betweenText(fault)} are replayed later`,
+    text: (fault) => `${percent(fault.ppm)} of the messages${linksText(fault)} are replayed later`,
     need: 'a duplicated message',
     random: {
       part: 'messages',
@@ -182,10 +188,24 @@ function writeShare(fault: Extract<MessageFault, { ppm: number }>): WrittenStep 
   return { [fault.kind]: { probability: fault.ppm / 1_000_000, ...where(fault) } };
 }
 
-function where({ between }: { readonly between?: readonly string[] }): object {
-  return between === undefined ? {} : { between };
+type WrittenLinks = { readonly [Field in 'between' | 'from' | 'to']?: Links[Field] | undefined } & {
+  readonly clients?: boolean | undefined;
+};
+
+/** The fields that select links, without those that are not set. */
+function where({ between, from, to, clients }: WrittenLinks): Links {
+  return {
+    ...(between && { between }),
+    ...(from && { from }),
+    ...(to && { to }),
+    ...(clients === true && { clients }),
+  };
 }
 
-function betweenText(fault: { readonly between?: readonly string[] }): string {
-  return fault.between === undefined ? '' : ` from and to ${list(fault.between)}`;
+function linksText({ between, from, to, clients }: Links): string {
+  const ends = { 'from and to': between, from, to };
+  const named = Object.entries(ends).map(([words, names]) =>
+    names ? ` ${words} ${list(names)}` : '',
+  );
+  return named.join('') + (clients === true ? ', also those of clients,' : '');
 }

@@ -26,6 +26,7 @@ const partition = {
     perform: (world: World, fault: PartitionFault) =>
       endPartitions(world, fault as ResolvedPartition),
     text: () => networkHeals,
+    spanOf: (fault: PartitionFault) => partitionName(fault as ResolvedPartition),
   },
 } as const;
 

@@ -32,7 +32,12 @@ export interface Row<F extends Fault = Fault> {
   /** Describes the performed fault for a story. `nodes` is the size of the cluster. */
   text(fault: F, nodes: number): string | null;
   /** Undoes it, if `perform` returns an `undo` of the kind `end`. */
-  readonly end?: { perform(world: World, fault: F): void; text(fault: F): string | null };
+  readonly end?: {
+    perform(world: World, fault: F): void;
+    text(fault: F): string | null;
+    /** The name of its span, if equal faults share one effect. Only the last end stops that. */
+    spanOf?(fault: F): string;
+  };
   /** The kind that ends it, besides `heal` and `end`. Null if it has no lasting effect. */
   readonly endedBy?: FaultKind | null;
   /** The effect that no reordering of events can produce. A campaign groups findings by it. */

@@ -105,11 +105,12 @@ export const stepKinds = {
 function healText(done: FaultAction): string | null {
   const classes = (done as { healed?: Readonly<Record<string, readonly string[]>> }).healed ?? {};
   const { partitions, messages, liars, clocks: set, disks, nodes } = classes;
+  const clocksAfterHeal = done['keepsOffsets'] === true ? 'run normally' : 'are correct';
   const parts = [
     partitions === undefined ? null : networkHeals,
     messages === undefined ? null : linkFaultsEnd,
     liars === undefined ? null : byzantineFaultsEnd,
-    set === undefined ? null : 'the clocks are correct again',
+    set === undefined ? null : `the clocks ${clocksAfterHeal} again`,
     disks === undefined ? null : 'the disks are healthy again',
     nodes === undefined ? null : `${list(nodes)} ${verb(nodes.length, 'runs', 'run')} again`,
   ].filter((part) => part !== null);

@@ -22,6 +22,7 @@ import { stepKinds } from './steps.ts';
 import { admit, noteIfStranded } from '../within-bounds.ts';
 import { targets, type Target } from '../targets.ts';
 import { BEYOND_BOUNDS } from '../performed.ts';
+import { endSpan } from '../spans.ts';
 
 const end: Rows['end'] & { readonly form: null } = {
   title: 'ends one earlier fault',
@@ -31,7 +32,11 @@ const end: Rows['end'] & { readonly form: null } = {
   form: null,
   write: ({ what }) => `heal ${familyOf(what)}`,
   perform(world, done) {
-    rowOf(done.what)?.end?.perform(world, done.fault);
+    const ending = rowOf(done.what)?.end;
+    const span = ending?.spanOf?.(done.fault);
+    if (span !== undefined && endSpan(world, span).length > 0)
+      return { done: { ...done, skipped: 'an equal fault lasts longer' }, undo: null };
+    ending?.perform(world, done.fault);
     return { done, undo: null };
   },
   text: ({ what, fault }) => rowOf(what)?.end?.text(fault) ?? null,

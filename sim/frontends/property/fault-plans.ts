@@ -1,6 +1,6 @@
 /** A fast-check arbitrary for fault plans, in the format of a scenario's `faults`. */
 import * as fc from 'fast-check';
-import { drawDrafts, entriesOf, isOnLinks } from '../../faults/index.ts';
+import { drawDrafts, entriesOf, isOnLinks, withinLimits } from '../../faults/index.ts';
 import type { FaultDraft, ReleasedFaultName } from '../../faults/index.ts';
 import { writeEntry, writeYaml, type ScenarioInput } from '../../scenario/index.ts';
 import { fewer } from '../../search/shrink/index.ts';
@@ -64,17 +64,18 @@ export function* sooner(drafts: readonly FaultDraft[]): Generator<readonly Fault
  */
 export function planOf(drafts: readonly FaultDraft[], count: number): FaultPlan {
   const nodes = Array.from({ length: count }, (_, i) => `n${i + 1}`);
-  return drafts.flatMap((draft) => {
+  const entries = drafts.flatMap((draft) => {
     const kind = count === 1 && isOnLinks(draft.kind) ? 'crash' : draft.kind;
-    return entriesOf({ ...draft, kind }, nodes, nodes).map(({ fault, atUs, forUs }) => {
-      const entry = writeEntry(fault, atUs) as Record<string, unknown>;
-      // Properties may read these values, so keep the format: times in milliseconds, and a single
-      // node as a string.
-      const when = { at: `${atUs / 1000}ms`, ...(forUs && { for: `${forUs / 1000}ms` }) };
-      const value = entry[fault.kind];
-      const isOneNode = Array.isArray(value) && value.length === 1;
-      return { ...when, [fault.kind]: isOneNode ? (value[0] as unknown) : value };
-    });
+    return entriesOf({ ...draft, kind }, nodes, nodes);
+  });
+  return withinLimits(entries).map(({ fault, atUs, forUs }) => {
+    const entry = writeEntry(fault, atUs) as Record<string, unknown>;
+    // Properties may read these values, so keep the format: times in milliseconds, and a single
+    // node as a string.
+    const when = { at: `${atUs / 1000}ms`, ...(forUs && { for: `${forUs / 1000}ms` }) };
+    const value = entry[fault.kind];
+    const isOneNode = Array.isArray(value) && value.length === 1;
+    return { ...when, [fault.kind]: isOneNode ? (value[0] as unknown) : value };
   });
 }
 

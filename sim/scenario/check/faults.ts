@@ -193,7 +193,12 @@ function checkFault(kind: WritableKind, value: unknown, path: Path, names: Names
           : nodeProblem(found.name, names);
     return message === null ? [] : [{ path: [...path, ...found.path], at: 'value', message }];
   });
-  return [...problems, ...checkSides(value, path), ...checkDisk(kind, value, path)];
+  return [
+    ...problems,
+    ...checkSides(value, path),
+    ...checkDisk(kind, value, path),
+    ...checkLinks(kind, value, path),
+  ];
 }
 
 /** A node cannot be on two sides of a partition. */
@@ -215,6 +220,14 @@ function checkSides(value: unknown, path: Path): Located[] {
       return [{ path: [...root, i, j], at: 'value', message }];
     }),
   );
+}
+
+function checkLinks(kind: WritableKind, value: unknown, path: Path): Located[] {
+  if (faultKinds[kind].form.names !== 'links') return [];
+  const { between, from, to } = Object(value) as Record<string, unknown>;
+  if (between === undefined || (from ?? to) === undefined) return [];
+  const message = 'expected either "between", or "from" and "to"; found both';
+  return [{ path: [...path, 'between'], at: 'key', message }];
 }
 
 function checkDisk(kind: WritableKind, value: unknown, path: Path): Located[] {

@@ -115,6 +115,7 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
       ...(scenario.stop_at_warning && { stopsAtWarning: scenario.stop_at_warning }),
       ...(scenario.bounds && { bounds: scenario.bounds }),
       ...(scenario.shows && { shows: showsOf(scenario.shows) }),
+      ...(scenario.earlier_faults && { hasEarlierFaults: true }),
       ...pausableIn(scenario, entry),
       ...(replacesNoMachine(scenario, entry, steps) && { replacesNoMachine: true }),
       ...(programs && { peersOf: (host) => peersOf(host, programs, namesLosses(stated)) }),

@@ -5,6 +5,7 @@ import {
   withOneSidedBreaks,
   FAULTY_SHARE,
   faultKinds,
+  limitsOf,
   ordinaryFaults,
   Plan,
   planParts,
@@ -14,8 +15,9 @@ import {
   Timeline,
 } from '../../faults/index.ts';
 import type { Fault, FaultModel, PlannedFault, TimedFault } from '../../faults/index.ts';
-import type { TimelineEntry, WritableKind } from '../../faults/index.ts';
+import type { DrawLimits, TimelineEntry, WritableKind } from '../../faults/index.ts';
 import { mix, mixString, valueOf, type Director } from '../../engine/index.ts';
+import type { Catalogue, ProtocolEntry } from '../catalogue.ts';
 import { nodesOf, resolveFaults, type Cluster } from '../fault-model.ts';
 import { usualFaultsOf, volatileIn } from '../usual-faults.ts';
 import { kindsOf } from '../check/faults.ts';
@@ -23,9 +25,10 @@ import { hasPhases } from '../phases.ts';
 import { parseCondition } from '../schema/condition.ts';
 import { hasRandomByzantineFaults } from '../byzantine.ts';
 import { withoutServices } from '../maelstrom.ts';
-import { nodeKindOf, type WithNodes } from '../node-kind.ts';
+import { nodeKindOf } from '../node-kind.ts';
 import type { Scenario } from '../schema/scenario.ts';
 import type { TimelineEntryConfig } from '../schema/faults.ts';
+import { factsOf } from './facts.ts';
 import { topologyOf } from './topology.ts';
 
 /** The one fault in an entry or a step that has passed the checks. */
@@ -93,9 +96,14 @@ function clusterOf({ programs, cluster_config: { nodes }, adapter_workload }: Sc
   return { programs, nodes, versions: 2, volatile: volatileIn(programs ?? {}, adapter_workload) };
 }
 
+type WithEntry = { readonly scenario: Scenario } & (
+  | { readonly entry: ProtocolEntry }
+  | { readonly catalogue: Catalogue }
+);
+
 /** The faults of a single run of a scenario whose `faults` is a fault model. */
 export function drawnTimeline(
-  of: WithNodes,
+  of: WithEntry,
   seed: string,
   { hasClusterForms = true } = {},
 ): TimedFault[] {
@@ -111,7 +119,17 @@ export function drawnTimeline(
   const { duration } = scenario.usual_run ?? scenario;
   const withinUs = (scenario.workload?.final_reads?.from ?? duration) * FAULTY_SHARE;
   const topology = hasClusterForms ? topologyOf(scenario) : undefined;
-  return drawTimeline(model, nodesOf(clusterOf(scenario)), withinUs, draw, topology);
+  return drawTimeline(model, nodesOf(clusterOf(scenario)), withinUs, draw, topology, limitsIn(of));
+}
+
+function limitsIn(of: WithEntry): DrawLimits {
+  const { scenario } = of;
+  if (scenario.earlier_faults === true) return { hasEarlierFaults: true };
+  const entry = 'entry' in of ? of.entry : of.catalogue.protocols.get(scenario.protocol);
+  if (entry === undefined || scenario.programs !== undefined) return {};
+  const options = entry.options(scenario.options, factsOf(scenario), scenario.mutants);
+  const protocol = entry.create(scenario.mutants);
+  return limitsOf({ protocol, options }, (scenario.workload?.clients ?? 0) > 0);
 }
 
 /** The default of `random_faults.every`. */

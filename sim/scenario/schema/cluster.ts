@@ -95,8 +95,8 @@ export const networkAssumptions = z
       .max(1)
       .default(0.5)
       .describe(
-        'For shape uniform, half the width, and for normal, three standard deviations, as a ' +
-          'share of the median: 0.5 around 10 ms is 5 to 15 ms. The other shapes ignore it.',
+        'For the shapes uniform and normal, half the width as a share of the median: 0.5 around ' +
+          '10 ms is 5 to 15 ms. For normal, that is 3.5 standard deviations. The others ignore it.',
       ),
     loss: probability.default(0).describe('The probability that a message is lost.'),
     duplicate: probability.default(0).describe('The probability that a message arrives twice.'),

@@ -216,6 +216,13 @@ export const scenarioSchema = z
         'Mutants that are bugs of an earlier release. Unlike `mutants`, they set no option and ' +
           'turn off no invariant. Schism sets this to replay a trace of such a release.',
       ),
+    earlier_faults: z
+      .literal(true)
+      .optional()
+      .describe(
+        'Faults are drawn, act and end as in version 0.13.0, and signatures round numbers to ' +
+          'thousandths. Schism sets it for a trace or a regression file up to that version.',
+      ),
     invariants: z
       .array(z.string())
       .min(1)

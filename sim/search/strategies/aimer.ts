@@ -2,7 +2,7 @@
 import { EventKind, mixString, payloadType, UnderSearch } from '../../engine/index.ts';
 import type { AnyMessage, PendingEvent, World } from '../../engine/index.ts';
 import { endsProcess, entriesAt, pick, programOf } from '../../faults/index.ts';
-import { scheduleTimed, Timeline, withOneLoss } from '../../faults/index.ts';
+import { scheduleTimed, Timeline, withinLimits } from '../../faults/index.ts';
 import type { Draw, FaultDraft, Topology } from '../../faults/index.ts';
 import { withPlan, type Played } from '../search-strategy.ts';
 import { faultWindowUs, type Setting } from './setting.ts';
@@ -90,7 +90,7 @@ export abstract class Aimer {
     const drawn = entriesAt(aimed, victims, model[kind] ?? [], nodes, this.topologyOf(world));
     // Drops preparatory entries, such as a slow disk, that would start in the past.
     const all = drawn.filter((one) => one.atUs >= atUs);
-    const entries = withOneLoss(all, faults);
+    const entries = withinLimits(all, this.setting.limits, faults);
     for (const entry of entries) scheduleTimed(world, entry);
     faults.push(...entries);
     this.hasInjected ||= entries.length > 0;

@@ -1,11 +1,13 @@
 /** The parameters of a timed run that are known before its world is created. */
 import { FAULTY_SHARE, type Draw, type FaultModel, type TimedFault } from '../../faults/index.ts';
+import type { DrawLimits } from '../../faults/index.ts';
 import type { Scope } from '../scope.ts';
 
 export interface Setting {
   readonly model: FaultModel;
   readonly nodes: readonly string[];
   readonly topology: Scope['topology'];
+  readonly limits: DrawLimits;
   readonly durationUs: number;
   readonly maxEvents: number;
   /** Something must come true after the faults, so every run needs its full duration. */

@@ -1,6 +1,13 @@
 /** Plays a timed run in its shape (../shapes.ts). */
 import { isEventuallyRule, type World } from '../../engine/index.ts';
-import { entriesAt, hitsOneNode, pick, programOf, replicasOf } from '../../faults/index.ts';
+import {
+  entriesAt,
+  withinLimits,
+  hitsOneNode,
+  pick,
+  programOf,
+  replicasOf,
+} from '../../faults/index.ts';
 import type { FaultName, TimedFault } from '../../faults/index.ts';
 import type { Watch } from '../search-strategy.ts';
 import { getsFailpoints, SHORT_US, shapeOf, type Shape } from '../shapes.ts';
@@ -181,7 +188,8 @@ function outage(
   // The first variant of a partition cuts a node off from all others.
   const who = areServers && kind === 'partition' ? 0 : draw(0x10_0000);
   const draft = { kind, who, atUs, forUs };
-  const faults: TimedFault[] = entriesAt(draft, hit, targets, nodes, setting.topology);
+  const drawn = entriesAt(draft, hit, targets, nodes, setting.topology);
+  const faults: TimedFault[] = withinLimits(drawn, setting.limits);
   return player.fixed({ faults, durationUs: 1000 * Math.ceil(atUs / 1000) + forUs + calmUs });
 }
 

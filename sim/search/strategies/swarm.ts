@@ -16,7 +16,6 @@ import type { PlanConfig, PlannedFault, ReleasedFault } from '../../faults/index
 import { withPlan, type SearchStrategy } from '../search-strategy.ts';
 import { awaitOpenChecks } from '../progress/waits.ts';
 import { Rng } from '../rng.ts';
-import { driftBoundOf } from '../clocks.ts';
 
 /** Each kind of fault is in half of the runs, so all sets of kinds are equally likely. */
 const PART_ONE_IN = 2;
@@ -44,7 +43,7 @@ export const swarm: SearchStrategy = {
       const seed = context.seedOf(number);
       const { faults, ...ends } = swarmPlan(nodes.length, seed, isByzantine, isProcess);
       const allowed = world.keepsOrder ? faults.filter(makesNoCopies) : faults;
-      const plan = new Plan({ faults: withinDriftBound(allowed, driftBoundOf(world)), ...ends });
+      const plan = new Plan({ faults: allowed, ...ends });
       plan.begin(world);
       // The plan knows when its faults are over; the search has none of its own.
       world.director = withPlan((world.director as UnderSearch).inner, plan);
@@ -68,20 +67,6 @@ export const swarm: SearchStrategy = {
 /** A FIFO link duplicates only what the scenario asks for. `reorder` merely delays there. */
 function makesNoCopies({ fault }: PlannedFault): boolean {
   return fault.kind !== 'duplicate' && fault.kind !== 'replay-old';
-}
-
-/** Removes clock jumps and limits drift, if the protocol has a drift bound. */
-function withinDriftBound(
-  faults: readonly PlannedFault[],
-  bound: number | null,
-): readonly PlannedFault[] {
-  if (bound === null) return faults;
-  return faults.flatMap((planned) => {
-    const { fault } = planned;
-    if (fault.kind === 'clock-step') return [];
-    if (fault.kind !== 'clock-drift') return [planned];
-    return [{ ...planned, fault: { ...fault, ppm: Math.sign(fault.ppm) * bound } }];
-  });
 }
 
 /** A crash may leave unsynced files partly written. */

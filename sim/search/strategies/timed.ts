@@ -18,7 +18,7 @@ import {
   type PendingEvent,
 } from '../../engine/index.ts';
 import type { Draw, FaultModel, FaultName, TimedFault } from '../../faults/index.ts';
-import { pick } from '../../faults/index.ts';
+import { limitsOf, pick } from '../../faults/index.ts';
 import {
   runsOfErrors,
   type SearchStrategy,
@@ -226,6 +226,8 @@ function settingOf(context: SearchContext): Setting {
     model: scope.faults ?? asynchronousModel(world),
     nodes: nodeIds,
     topology: scope.topology,
+    // Without a model, the untimed strategies lose and delay the messages of clients.
+    limits: limitsOf(config, clients.length > 0 && scope.faults !== undefined),
     ...lengths,
     wholePhaseUs: wholePhaseUs(config),
     checksProgress: statesWaits(world),

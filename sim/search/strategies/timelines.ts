@@ -18,7 +18,7 @@ export const timelines = timedStrategy(
     const share = !own && Object.keys(model).length > 0 && draw(FULL_LENGTH_ONE_IN) > 0 ? QUICK : 1;
     const withinUs = setting.durationUs * FAULTY_SHARE * share;
     drawn.push(
-      ...(own ?? drawTimeline(model, nodes, withinUs, draw, setting.topology)),
+      ...(own ?? drawTimeline(model, nodes, withinUs, draw, setting.topology, setting.limits)),
       ...setting.drawRequests(withinUs, draw),
     );
     const faults = inOrder(drawn);

@@ -45,6 +45,10 @@ export function probesFor(kind: KindOfNodes): Readonly<Record<ScenarioKey, Probe
     options: { value: kind === 'built-in' || kind === 'compiled' ? options[kind] : { extra: 7 } },
     state_machine: { value: './machine.mjs', given: withWorkload },
     earlier_bugs: { value: [kind === 'built-in' ? 'fixed-timeout' : 'late'] },
+    earlier_faults: {
+      value: true,
+      given: { faults: [...crash.faults, { ...crash.faults[0], at: '120ms' }] },
+    },
     mutants: { value: [kind === 'built-in' ? 'fixed-timeout' : 'late'] },
     initial: { value: { n1: [1, 2] } },
     problem_type: { value: 'transaction', given: { cluster_config: { failure_tolerance: 1 } } },
