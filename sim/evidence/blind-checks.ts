@@ -1,5 +1,5 @@
 /** The gaps of checks of programs that ran, but could not have seen what they are for. */
-import { hasFact, namesIn, type Tally } from '../engine/index.ts';
+import { countsOf, hasFact, namesIn, type Tally } from '../engine/index.ts';
 import { reason, type Reason } from '../reasons/index.ts';
 
 export function blindCheckGaps(tally: Readonly<Tally>): Reason[] {
@@ -8,9 +8,18 @@ export function blindCheckGaps(tally: Readonly<Tally>): Reason[] {
   const [request] = namesIn(tally, 'abandoned');
   const [result] = namesIn(tally, 'result-ignored');
   return [
+    ...silentNodeGaps(tally),
     ...(nodes.length === 0 ? [] : [reason('node-never-replied', { nodes })]),
     ...(isUnlisted ? [reason('commits-never-listed', {})] : []),
     ...(request === undefined ? [] : [reason('request-abandoned', { request })]),
     ...(result === undefined ? [] : [reason('finally-result-ignored', { result })]),
   ];
+}
+
+/** If no run had a verdict, that is the reason of the whole test. */
+function silentNodeGaps(tally: Readonly<Tally>): Reason[] {
+  const [why] = namesIn(tally, 'node-unchecked');
+  if (why === undefined || !tally.conclusive) return [];
+  const runs = Object.values(countsOf(tally, 'node-unchecked')).reduce((sum, n) => sum + n, 0);
+  return [reason('node-fell-silent', { runs, why })];
 }

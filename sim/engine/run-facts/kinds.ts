@@ -157,6 +157,8 @@ export interface NamedFacts {
   'node-silent': string;
   /** This one replied to a request. */
   'node-replied': string;
+  /** How a Maelstrom node stayed silent, so that its run had no verdict. */
+  'node-unchecked': string;
   /** Why an observation does not fit Raft's invariants. */
   unfit: string;
   /** What is wrong with a reply. */

@@ -104,8 +104,16 @@ class HistoryMonitor implements Monitor {
     );
   }
 
-  /** The first reason why this run is inconclusive, if it has no violation. */
+  /** Unlike a lack of successes, a node that stays silent to the end is not the seed's doing. */
   tallied(world: WorldView): RunFact[] {
+    const why = whyNotReady(world) ?? whyNoFinalRead(historyOf(world), this.config);
+    const silent =
+      why === undefined || (world as World).violation ? [] : [runFact('node-unchecked', why)];
+    return [...this.verdictFacts(world), ...silent];
+  }
+
+  /** The first reason why this run is inconclusive, if it has no violation. */
+  private verdictFacts(world: WorldView): RunFact[] {
     const history = historyOf(world);
     const why =
       whyNotReady(world) ??
@@ -144,8 +152,8 @@ function whyNotReady(world: WorldView): string | undefined {
 
 /** A history without successes is valid whatever the nodes do. */
 function whyNoSuccess(history: ClientHistory, config: MaelstromConfig): string | undefined {
-  const { replies, isEventual } = workloads[config.workload];
-  const succeeded = history.filter(({ output }) => output && (output as Body).type !== 'error');
+  const { replies } = workloads[config.workload];
+  const succeeded = history.filter(hasSucceeded);
   const listed = config.operations?.map(({ body }) => body.type);
   if (history.length === 0) return 'no request was made: raise the rate or the time limit';
   for (const type of Object.keys(replies)) {
@@ -159,8 +167,15 @@ function whyNoSuccess(history: ClientHistory, config: MaelstromConfig): string |
     const why = last === undefined ? 'raise the rate or the time limit' : `the last got: ${last}`;
     return `no ${type} request succeeded; ${why}`;
   }
-  if (!isEventual) return undefined;
-  const finals = succeeded.filter(({ invokedAt }) => invokedAt >= finalUs(config));
+  return whyNoFinalRead(history, config);
+}
+
+const hasSucceeded = ({ output }: ClientHistory[number]): boolean =>
+  output !== undefined && (output as Body).type !== 'error';
+
+function whyNoFinalRead(history: ClientHistory, config: MaelstromConfig): string | undefined {
+  if (!workloads[config.workload].isEventual) return undefined;
+  const finals = history.filter((one) => hasSucceeded(one) && one.invokedAt >= finalUs(config));
   const read = new Set(finals.map(({ client }) => nodeOf(client, config)));
   const silent = Array.from({ length: config.node_count }, (_, i) => i).find((i) => !read.has(i));
   return silent === undefined ? undefined : `the final read of n${silent} did not succeed`;

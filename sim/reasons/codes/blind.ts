@@ -31,6 +31,11 @@ export const blindRows = {
     isGap: true,
     since: '0.14.0',
   },
+  'node-fell-silent': {
+    message: ['{runs} of the runs had no verdict, because a node stayed silent to the end: {why}'],
+    isGap: true,
+    since: '0.14.0',
+  },
   'commits-never-listed': {
     message: [
       'offsets were committed, but no list_committed_offsets returned one, so none was checked;',

@@ -1,5 +1,5 @@
 /** The advice of the codes about checks that cannot see what they are for. */
-import { echoOnlyAtFirst, impatient, kafkaListing } from '../examples/blind.ts';
+import { echoOnlyAtFirst, impatient, kafkaListing, silentAfter } from '../examples/blind.ts';
 import { gone, type Advice } from './row.ts';
 
 export const ofBlindChecks: Advice = {
@@ -9,6 +9,7 @@ export const ofBlindChecks: Advice = {
   'node-never-replied': [
     gone('with an error as the reply', echoOnlyAtFirst("else reply({ type: 'error', code: 11 });")),
   ],
+  'node-fell-silent': [gone('with a node that goes on', silentAfter(Infinity))],
   'commits-never-listed': [gone('with stored commits', kafkaListing('commits'))],
   'request-abandoned': [gone('with an answer in time', impatient('response.end();'))],
   'finally-result-ignored': 'names no setting',

@@ -58,6 +58,16 @@ export const kafkaListing = (listed: string): Example =>
     reply(body.type === 'commit_offsets' ? {} : { offsets: ${listed} });`,
   );
 
+/** In some runs, the node stops answering after this time. */
+export const silentAfter = (ms: number): Example =>
+  maelstrom(
+    '-w g-set --node-count 1 --test-count 6',
+    `logs.hangs ??= Math.random() < 0.5;
+    if (logs.hangs && performance.now() > ${ms}) return;
+    if (body.type === 'add') commits[body.element] = body.element;
+    reply(body.type === 'read' ? { value: Object.values(commits) } : {});`,
+  );
+
 /** A client that waits 200 ms for a service with this handler. */
 export const impatient = (handler: string): Example =>
   run(
@@ -77,6 +87,7 @@ export const ofBlindChecks: Examples = {
     () => {},
   ),
   'node-never-replied': echoOnlyAtFirst(''),
+  'node-fell-silent': silentAfter(4000),
   'commits-never-listed': kafkaListing('{}'),
   'request-abandoned': impatient('if (globalThis.isEven = !globalThis.isEven) response.end();'),
   'finally-result-ignored': simulating({ finally: () => ['an order is lost'], ...STRICT }),
