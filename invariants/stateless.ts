@@ -26,4 +26,8 @@ export class Stateless implements Monitor {
     copy.isVacuous = this.isVacuous;
     return copy;
   }
+
+  hash(): number {
+    return 0;
+  }
 }

@@ -1,4 +1,5 @@
 /** The behaviours of earlier releases, oldest first. Each says how to tell it and to restore it. */
+import { isOfUser } from '../engine/index.ts';
 import { classKind, mayLie, nodeKindOf, PROGRAMS, setting } from '../scenario/index.ts';
 import type { Edit } from '../scenario/index.ts';
 import { correctedProtocols, laterInvariants } from './corrections.ts';
@@ -18,9 +19,16 @@ const LAST_WITHOUT_HEADERS = '0.12.0';
 const LAST_WITH_MIXED_STATES = '0.13.0';
 /** Up to this one, overlapping faults ended each other, and drawn ones left their bounds. */
 const LAST_WITH_EARLIER_FAULTS = '0.13.0';
+/** Up to this one, messages, replies and options reached a user's protocol by reference. */
+const LAST_WITHOUT_COPIES = '0.13.0';
 
 const isClass = (written: Written): boolean => nodeKindOf(written) === classKind;
 const hasLies = ({ scenario }: Written): boolean => mayLie(scenario.network_assumptions);
+
+function isModule({ scenario, catalogue }: Written): boolean {
+  const protocol = catalogue.protocols.get(scenario.protocol)?.create(scenario.mutants);
+  return protocol !== undefined && isOfUser(protocol);
+}
 
 const hasRedis = ({ scenario }: Written): boolean =>
   Object.values(scenario.programs ?? {}).some(({ run }) => run === 'redis');
@@ -121,6 +129,12 @@ export const earlierRows: readonly EarlierRow[] = [
     name: 'faults are drawn, act and end as before their corrections',
     isIn: ({ release }) => isUpTo(release, LAST_WITH_EARLIER_FAULTS),
     edits: () => setting({ earlier_faults: true }),
+  },
+  {
+    name: "the nodes of a user's protocol share their messages",
+    onlyToReplay: true,
+    isIn: ({ release }, written) => isUpTo(release, LAST_WITHOUT_COPIES) && isModule(written),
+    edits: () => setting({ shared_messages: true }, 'network_assumptions'),
   },
   correctedProtocols,
   laterInvariants,

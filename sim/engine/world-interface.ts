@@ -226,6 +226,8 @@ export interface WorldConfig {
   readonly initialDurable: readonly (object | null)[] | null;
   /** Freezes every message in flight, so that a handler that mutates one throws. */
   readonly careful: boolean;
+  /** Messages, requests, replies and options enter and leave a node as copies. Default: false. */
+  readonly copiesMessages?: boolean;
 }
 
 /** How far a run has got through what its scenario says that it shows. Each world has its own. */

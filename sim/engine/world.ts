@@ -2,6 +2,7 @@
  * A cluster at one moment: nodes, clients, network, disks, pending events and monitors. It lists
  * the possible next events, performs them, and can be forked. It makes no choices itself.
  */
+import { stateCopyOf } from './copies.ts';
 import { ensure, latestBug, throwBugSince } from './simulator-bug.ts';
 import type { Adversary, WorldConfig } from './world-interface.ts';
 import { assert, AssertionError, ModuleError } from './assert.ts';
@@ -192,7 +193,7 @@ class Cluster implements World {
   own(index: number): NodeRuntime {
     let node = this.nodes[index] as NodeRuntime;
     if (node.owner !== this.token) {
-      node = node.fork(this.token);
+      node = node.fork(this.token, stateCopyOf(this.protocol));
       this.nodes[index] = node;
     }
     return node;
@@ -201,7 +202,7 @@ class Cluster implements World {
   ownClient(index: number): ClientRuntime {
     let client = this.clients[index] as ClientRuntime;
     if (client.owner !== this.token) {
-      client = client.fork(this.token);
+      client = client.fork(this.token, stateCopyOf(this.protocol));
       this.clients[index] = client;
     }
     return client;

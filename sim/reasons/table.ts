@@ -1,6 +1,7 @@
 /** The row of every code. The manual lists them. */
 import { blindRows } from './codes/blind.ts';
 import { earlierRows } from './codes/earlier.ts';
+import { exhaustiveRows } from './codes/exhaustive.ts';
 import { faultRows } from './codes/faults.ts';
 import { hitRows } from './codes/hits.ts';
 import { programRows } from './codes/programs.ts';
@@ -18,6 +19,7 @@ import type { Row } from './row.ts';
 export const ROWS = {
   ...blindRows,
   ...earlierRows,
+  ...exhaustiveRows,
   ...faultRows,
   ...hitRows,
   ...programRows,

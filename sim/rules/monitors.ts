@@ -85,6 +85,11 @@ export class Sometimes extends RuleMonitor implements Monitor {
     this.judged ||= this.isTrue;
     return null;
   }
+
+  /** What it remembers cannot hide a violation. */
+  hash(): number {
+    return 0;
+  }
 }
 
 /**

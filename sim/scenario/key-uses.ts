@@ -59,6 +59,7 @@ export const keyUses: Readonly<Record<ScenarioKey, readonly KindOfNodes[]>> = {
   'network_assumptions.fifo': NOT_MAELSTROM,
   'network_assumptions.partition_probability': NOT_MAELSTROM,
   'network_assumptions.byzantine': NOT_MAELSTROM,
+  'network_assumptions.shared_messages': ['module'],
   'network_assumptions.lies_ignore_headers': ['class'],
   'network_assumptions.lies_ignore_labels': ['class'],
   'network_assumptions.lies_signed_by_fields': ['class'],

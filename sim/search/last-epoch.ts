@@ -1,5 +1,5 @@
 /** Finds the timers that would take a node beyond the scenario's bound on epochs. */
-import { clone, type AnyMessage, type Effects, type World } from '../engine/index.ts';
+import { stateCopyOf, type AnyMessage, type Effects, type World } from '../engine/index.ts';
 
 interface Timer {
   readonly actor: number;
@@ -21,7 +21,7 @@ export function passesLastEpoch(world: World, { actor, name, key, at }: Timer): 
     const { leads, epoch } = world.protocol.observe(node.state);
     return !leads && epoch >= last;
   }
-  const state = clone(node.state);
+  const state = stateCopyOf(world.protocol)(node.state);
   try {
     world.protocol.onTimer[name]?.(state, noEffects(world, node.id, at / 1000), key);
     return world.protocol.observe(state).epoch > last;

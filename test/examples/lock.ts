@@ -90,6 +90,8 @@ const mutualExclusion: Invariant = {
       fork() {
         return this;
       },
+      // It remembers nothing.
+      hash: () => 0,
     };
   },
 };

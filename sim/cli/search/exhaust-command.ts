@@ -119,8 +119,11 @@ function modelCheckVerdict(result: ExhaustResult, isInterrupted: boolean): Verdi
       : [reason('states-unexplored', { states })];
   const hasFaults = scenario.faults.length > 0 || scenario.random_faults !== undefined;
   const invariants = [...plan.notAsked, ...timed];
+  const forgotten =
+    plan.unhashed.length > 0 ? [reason('monitor-without-hash', { invariants: plan.unhashed })] : [];
   const warnings = [
     ...ofRules,
+    ...forgotten.filter((one) => !isGap(one, scenario.strict)),
     ...initialWarnings(scenario),
     ...unusedKeyWarnings(scenario),
     ...unmetNeeds(scenario),
@@ -134,6 +137,7 @@ function modelCheckVerdict(result: ExhaustResult, isInterrupted: boolean): Verdi
       ...goals.map((one) => withKinds(one, scenario, plan.subject.catalogue)),
       ...reasons,
       ...gaps,
+      ...forgotten.filter((one) => isGap(one, scenario.strict)),
     ],
     warnings,
     isInterrupted,

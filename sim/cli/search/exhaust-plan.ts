@@ -1,5 +1,5 @@
 /** Validates the flags and scenario of an exhaustive search, and derives its bounds. */
-import { endingIn, isEventual, type Invariant } from '../../engine/index.ts';
+import { createWatchers, endingIn, isEventual, type Invariant } from '../../engine/index.ts';
 import { begin, withOptions, type ExhaustTarget } from '../../pipeline/index.ts';
 import { isSometimesRule, SHOWS } from '../../evidence/index.ts';
 import type { Subject } from '../../load/run/index.ts';
@@ -15,6 +15,8 @@ export interface ExhaustPlan extends ExhaustTarget {
   readonly timeMs: number;
   /** Invariants that cannot be checked, because the model has no time. */
   readonly notAsked: readonly string[];
+  /** Invariants whose monitors have no `hash`, so that the search ignores what they remember. */
+  readonly unhashed: readonly string[];
 }
 
 const defaults = { epochs: 2, requests: 1, crashes: 0, repeats: 0, states: 2_000_000 };
@@ -51,7 +53,7 @@ export async function planModelCheck(
     throw new InputError(places, problems);
   }
   const { states: maxStates } = bounds.numbers;
-  const { notAsked } = splitInvariants(subject, seed);
+  const { notAsked, unhashed } = splitInvariants(subject, seed);
   const makeModel = (forgetful: boolean, explored: Subject) =>
     modelOf(explored, seed, bounds, forgetful);
   // A counterexample is replayed in the scenario, whose own bounds the flag may have raised.
@@ -62,7 +64,7 @@ export async function planModelCheck(
     raised.length === 0
       ? subject
       : withOptions(subject, { bounds: Object.fromEntries(raised) }, '--');
-  return { file, subject: bounded, seed, makeModel, maxStates, timeMs, notAsked };
+  return { file, subject: bounded, seed, makeModel, maxStates, timeMs, notAsked, unhashed };
 }
 
 /** Reports flags that apply only to a random search. */
@@ -155,11 +157,16 @@ function splitInvariants(subject: Subject, seed: string) {
   const isTimed = (one: Invariant) =>
     isEventual(one) ||
     (/^(?:history|sometimes)\//.test(one.id) && !isSometimesRule(subject.scenario, one.id));
-  const ending = endingIn(begin(subject, seed).world);
+  const { world } = begin(subject, seed);
+  const ending = endingIn(world);
   const notAsked = invariants
     .filter((invariant) => isTimed(invariant) || ending.includes(invariant.id))
     .map(({ id }) => id);
-  return { asked: invariants.filter((invariant) => !isTimed(invariant)), notAsked };
+  const asked = invariants.filter((invariant) => !isTimed(invariant));
+  const unhashed = createWatchers(asked, world)
+    .filter(({ id, monitor }) => monitor.hash === undefined && !notAsked.includes(id))
+    .map(({ id }) => id);
+  return { asked, notAsked, unhashed };
 }
 
 function modelOf(

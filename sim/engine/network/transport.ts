@@ -24,7 +24,8 @@ export class Transport {
   /** `from` and `to` are actors. */
   transmit(kind: EventKind, from: number, to: number, payload: Payload): void {
     const { world } = this;
-    if (world.config.careful) deepFreeze(payload);
+    // Frozen parts are not copied, so the receiver of a copy could not change them.
+    if (world.config.careful && world.config.copiesMessages !== true) deepFreeze(payload);
     world.counters.sent++;
     if (kind === EventKind.message && (payload as AnyMessage).stream !== undefined) {
       const { eventIndex: cause, now: sentAt } = world;

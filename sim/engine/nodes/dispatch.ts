@@ -1,11 +1,12 @@
 /** Calls the handler for an event, and turns an exception from it into a finding. */
+import { acrossBorder } from '../copies.ts';
 import { withoutValues } from '../identity.ts';
 import { isWork, type WithWork } from './background.ts';
 import type { ClientActions } from './client-effects.ts';
 import type { NodeActions } from './effects.ts';
 import { EventKind, payloadType, type FaultAction, type PendingEvent } from '../event.ts';
 import type { Finding } from '../monitor.ts';
-import type { AnyMessage, AnyProtocol, NodeId, Request } from '../protocol.ts';
+import type { AnyMessage, NodeId, Request } from '../protocol.ts';
 import { answerForProcess, giveUp, RETRANSMIT, streamOf, takeEarlier } from '../network/streams.ts';
 import type { World } from '../world-interface.ts';
 
@@ -47,11 +48,11 @@ export function dispatch(
     const from = world.nodes[event.from]?.id as NodeId;
     if (stream !== null && earlier !== null) {
       actions.nextPartInMs = 0;
-      for (const message of earlier) receive(node.state, from, message, protocol, actions);
+      for (const message of earlier) receive(node.state, from, message, world, actions);
       const nextAt = world.schedule.streams.parts(stream)[0]?.at ?? Infinity;
       actions.nextPartInMs = Math.max(0, nextAt - world.now) / 1000;
     }
-    returned = receive(node.state, from, event.payload as AnyMessage, protocol, actions);
+    returned = receive(node.state, from, event.payload as AnyMessage, world, actions);
   } else if (kind === EventKind.timer) {
     if (protocol.kernel !== undefined && event.name === RETRANSMIT) giveUp(world, actor, event.key);
     const handler = protocol.onTimer[event.name];
@@ -60,7 +61,8 @@ export function dispatch(
   } else if (kind === EventKind.request) {
     if (protocol.takesRequestsOnce === true && !admitRequest(world, event)) return;
     if (event.from < 0) recordScripted(world, event.payload as Request | null);
-    returned = protocol.onRequest(node.state, event.payload as Request, actions);
+    const request = acrossBorder(world.config, event.payload as Request);
+    returned = protocol.onRequest(node.state, request, actions);
   } else if (isWork(event)) {
     (protocol as WithWork<object, NodeActions>).onWork?.(
       node.state,
@@ -80,12 +82,12 @@ function receive(
   state: object,
   from: NodeId,
   message: AnyMessage,
-  protocol: AnyProtocol,
+  { protocol, config }: World,
   actions: NodeActions,
 ): unknown {
   const handler = protocol.onMessage[message.type];
   if (handler === undefined) throw new Error(`no handler for ${message.type}`);
-  return handler(state, from, message, actions);
+  return handler(state, from, acrossBorder(config, message), actions);
 }
 
 /** Notes the attempt, unless it or a later one of its client has been delivered. */

@@ -5,6 +5,7 @@ import { ensure } from '../simulator-bug.ts';
 import { goesOnAfter } from '../check-invariants.ts';
 import type { Finding } from '../monitor.ts';
 import { clone, pick } from '../clone.ts';
+import { acrossBorder } from '../copies.ts';
 import { copierOf, type Copier } from './copier.ts';
 import type { Disk, WithPageCache } from './disk.ts';
 import { EventKind, LONGEST_US, type Answer, type PendingEvent } from '../event.ts';
@@ -75,7 +76,8 @@ export class NodeActions implements Effects<AnyMessage, string> {
 
   /** Starts the protocol at a node from what its disk holds. */
   start(node: NodeRuntime): void {
-    const { protocol, options } = this.world;
+    const { protocol, config } = this.world;
+    const options = acrossBorder(config, this.world.options);
     const first = (this.first = {});
     node.state = protocol.start(clone(node.disk.content), options, this.of(node));
     Object.assign(first, pick(node.state, protocol.durable));
@@ -242,10 +244,11 @@ export class NodeActions implements Effects<AnyMessage, string> {
       throw new Error(`there is no node ${to}; the nodes are n1 to n${this.nodes.length}`);
     }
     this.node.sentAt = this.world.eventIndex;
-    this.emit(EventKind.message, index, message);
+    this.emit(EventKind.message, index, acrossBorder(this.world.config, message));
   }
 
-  respond(request: RequestId, response: Response): void {
+  respond(request: RequestId, given: Response): void {
+    const response = acrossBorder(this.world.config, given);
     const index = this.world.actorIndex.get(request.client);
     const answer: Answer = { sequence: request.sequence, response };
     if (index !== undefined) this.emit(EventKind.response, index, answer);

@@ -1,5 +1,6 @@
 /** The runtime state of nodes and clients. After a fork, each is copied on its first write. */
 import { clone } from '../clone.ts';
+import type { Copy } from '../copies.ts';
 import { Clock } from './clock.ts';
 import { Disk } from './disk.ts';
 import type { NodeId, Plain, Request } from '../protocol.ts';
@@ -75,10 +76,10 @@ export class NodeRuntime implements NodeView {
     return this.disk.durable;
   }
 
-  fork(owner: object): NodeRuntime {
+  fork(owner: object, copyState: Copy = clone): NodeRuntime {
     const copy = new NodeRuntime(this.id, this.index, owner);
     copy.status = this.status;
-    copy.state = clone(this.state);
+    copy.state = copyState(this.state);
     copy.incarnation = this.incarnation;
     copy.version = this.version;
     copy.hasPower = this.hasPower;
@@ -91,7 +92,7 @@ export class NodeRuntime implements NodeView {
     copy.wroteAt = this.wroteAt;
     copy.scriptAnswers = this.scriptAnswers;
     copy.held = this.held.slice();
-    copy.twin = this.twin === null ? null : forkTwin(this.twin);
+    copy.twin = this.twin === null ? null : forkTwin(this.twin, copyState);
     copy.archive = this.archive;
     copy.hashes = this.hashes;
     return copy;
@@ -119,9 +120,9 @@ export class ClientRuntime {
     this.owner = owner;
   }
 
-  fork(owner: object): ClientRuntime {
+  fork(owner: object, copyState: Copy = clone): ClientRuntime {
     const copy = new ClientRuntime(this.id, this.index, owner);
-    copy.state = clone(this.state);
+    copy.state = copyState(this.state);
     copy.timers = forkTimers(this.timers);
     copy.sequence = this.sequence;
     copy.open = this.open;
@@ -164,6 +165,6 @@ export interface RestingTimer {
   readonly deadline: number;
 }
 
-export function forkTwin({ state, disk, timers }: Twin): Twin {
-  return { state: clone(state), disk: disk.fork(), timers };
+export function forkTwin({ state, disk, timers }: Twin, copyState: Copy = clone): Twin {
+  return { state: copyState(state), disk: disk.fork(), timers };
 }

@@ -3,6 +3,7 @@
  * active one receives messages. A node that equivocates or forgets behaves like two correct
  * instances that are unaware of each other (Bano et al., "Twins", OPODIS 2021).
  */
+import { stateCopyOf } from '../copies.ts';
 import { EventKind } from '../event.ts';
 import { forkTwin, type RestingTimer, type Timers, type Twin } from './node.ts';
 import type { World } from '../world-interface.ts';
@@ -15,7 +16,7 @@ export function switchTwin(world: World, index: number): boolean {
   const node = world.own(index);
   if (node.status !== 'up' || node.disk.writes.length > 0) return false;
   const resting: Twin = { state: node.state, disk: node.disk, timers: armed(node.timers) };
-  const { state, disk, timers } = node.twin ?? forkTwin(resting);
+  const { state, disk, timers } = node.twin ?? forkTwin(resting, stateCopyOf(world.protocol));
   world.schedule.disarm(node.timers);
   node.state = state;
   node.disk = disk;

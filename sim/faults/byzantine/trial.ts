@@ -2,7 +2,13 @@
  * Tries a message on a copy of its receiver: the adversary may know all that a node knows. The
  * arguments of `verify` state what each signature must cover, even if that is a digest.
  */
-import { clone, DEEPEST, isForkable, isSimulatorBug, uncheckedOf } from '../../engine/index.ts';
+import {
+  DEEPEST,
+  isForkable,
+  isSimulatorBug,
+  stateCopyOf,
+  uncheckedOf,
+} from '../../engine/index.ts';
 import type {
   AnyMessage,
   AnyProtocol,
@@ -53,7 +59,7 @@ export class Trial {
     this.effects = new TrialEffects(receiver);
     try {
       // A proxy could copy less, but V8 would then run the handlers more slowly in every world.
-      this.state = clone(receiver.state) as Fields;
+      this.state = stateCopyOf(receiver.protocol)(receiver.state) as Fields;
       this.initial = { ...this.state };
       receiver.protocol.onMessage[message.type]?.(this.state, from, message, this.effects);
     } catch (error) {

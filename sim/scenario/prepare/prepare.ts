@@ -3,6 +3,7 @@ import { knownEntriesOf } from '../known.ts';
 import {
   type HistorySink,
   type Invariant,
+  isOfUser,
   type Limits,
   type NetworkConfig,
   nodeName,
@@ -86,6 +87,7 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
     return { ...one, maskSecrets, numbered: numbered.map(({ id }) => id) };
   });
   const { message_cost_ms: costMs } = scenario.cluster_config;
+  const { shared_messages: sharesMessages } = scenario.network_assumptions;
   const prepared: Prepared = {
     scenario,
     entry,
@@ -135,6 +137,7 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
         : null,
       initialDurable: initialOf(scenario, entry, protocolOptions),
       careful,
+      ...(isOfUser(protocol) && !sharesMessages && { copiesMessages: true }),
     },
     prefix: afterStartup(entry, scriptSteps(steps, scenario.duration)),
     steps,

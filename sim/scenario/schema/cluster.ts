@@ -64,6 +64,13 @@ export const networkAssumptions = z
           'until random faults end. A list: only these nodes may lie, when an entry, a step or ' +
           'a search makes them.',
       ),
+    shared_messages: z
+      .boolean()
+      .optional()
+      .describe(
+        "true: the nodes of your protocol get the sender's own objects, and not copies. Schism " +
+          'sets it to replay a trace of version 0.13.0 or earlier.',
+      ),
     lies_ignore_headers: z
       .boolean()
       .optional()

@@ -1,5 +1,5 @@
 /** A light world, and what the adversary remembers of the steps that led to it. */
-import { clone, mix, mixString } from '../../engine/index.ts';
+import { mix, mixString } from '../../engine/index.ts';
 import type { AnyMessage, Observation, PendingEvent, Signature } from '../../engine/index.ts';
 import { slotsIn } from '../../faults/index.ts';
 import { LightWorld, type Envelope, type Origin, type Timer } from '../light/index.ts';
@@ -175,15 +175,16 @@ export class Position {
   }
 
   takeSnapshot(node: number): void {
-    const { state, timers } = this.world.node(node);
+    const { state, timers, copyState } = this.world.node(node);
     this.historyBytes += this.read(state);
     if (this.world.isOver) return;
-    this.snapshots.push({ node, state: clone(state), timers: timers.slice() });
+    this.snapshots.push({ node, state: copyState(state), timers: timers.slice() });
   }
 
   restore({ node, state, timers }: Snapshot): void {
-    this.world.node(node).state = clone(state);
-    this.world.node(node).timers = timers.slice();
+    const own = this.world.node(node);
+    own.state = own.copyState(state);
+    own.timers = timers.slice();
   }
 
   /** Holds back the messages of the wave, from this one on. */

@@ -4,6 +4,7 @@
  * `untried.ts`.
  */
 import {
+  acrossBorder,
   eventIdentity,
   EventKind,
   type AnyMessage,
@@ -307,7 +308,8 @@ export class Attackers implements Opponents {
     const self = this.nameOf(attacker);
     const accepts = (signature: Signature, content: Plain): boolean =>
       signature.signer === self || world.isSigned(signature, content);
-    const trial = new Trial({ ...receiver, accepts }, self, message as unknown as AnyMessage);
+    const received = acrossBorder(world.config, message as unknown as AnyMessage);
+    const trial = new Trial({ ...receiver, accepts }, self, received);
     return trial.hasThrown || trial.sent.length > 0 || trial.isNoted ? trial.sent : null;
   }
 

@@ -3,7 +3,8 @@
  * the engine would give it. The engine derives `choose` from the time, so it could not otherwise
  * repeat the plan of a protocol that draws or reads its clock.
  */
-import { clone, Disk, EventKind, mix, pick, signAs, valueOf } from '../../engine/index.ts';
+import { acrossBorder, clone, Disk, EventKind, mix, pick } from '../../engine/index.ts';
+import { signAs, valueOf } from '../../engine/index.ts';
 import type { AnyMessage, Clock, Draws, Effects, Network, Packet } from '../../engine/index.ts';
 import type { NodeRuntime, Plain, Signature, Write, WriteToken } from '../../engine/index.ts';
 import type { Outgoing, RequestId, Response } from '../../engine/index.ts';
@@ -63,10 +64,10 @@ export class LightEffects implements Effects<AnyMessage, string> {
   /** Starts the node from what its disk holds. */
   start(): void {
     const { node } = this;
-    const { protocol, options } = this.world.origin.world;
+    const { protocol, options, config } = this.world.origin.world;
     this.first = null;
     node.incarnation++;
-    node.state = protocol.start(clone(node.durable), options, this);
+    node.state = protocol.start(clone(node.durable), acrossBorder(config, options), this);
     if (this.first !== null) Object.assign(this.first, pick(node.state, protocol.durable));
   }
 
@@ -106,8 +107,9 @@ export class LightEffects implements Effects<AnyMessage, string> {
     return this.clock.readMonotonic(this.world.now) / 1000;
   }
 
-  send(receiver: string, message: AnyMessage): void {
+  send(receiver: string, given: AnyMessage): void {
     const { world, node } = this;
+    const message = acrossBorder(world.origin.world.config, given);
     const to = this.nodes.indexOf(receiver);
     if (to < 0) throw new Error(`there is no node ${receiver}`);
     node.sentAt = world.eventIndex;
@@ -184,9 +186,10 @@ export class LightEffects implements Effects<AnyMessage, string> {
     this.world.abandon();
   }
 
-  respond({ client, sequence }: RequestId, response: Response): void {
+  respond({ client, sequence }: RequestId, given: Response): void {
     const to = this.world.origin.world.actorIndex.get(client);
     if (to === undefined || this.isLiar) return;
+    const response = acrossBorder(this.world.origin.world.config, given);
     const outgoing = { kind: EventKind.response, to, payload: { sequence, response } };
     if (this.node.waitsForDisk) this.disk?.hold(outgoing);
     else this.transmit(outgoing);

@@ -1,5 +1,5 @@
 /** A node of a light world. */
-import { clone, type Disk, type NodeStatus, type NodeView } from '../../engine/index.ts';
+import type { Copy, Disk, NodeStatus, NodeView } from '../../engine/index.ts';
 import type { Timer } from './plan.ts';
 
 export class LightNode implements NodeView {
@@ -16,11 +16,13 @@ export class LightNode implements NodeView {
   /** The armed timers, in the order in which they were set. */
   timers: Timer[];
   nextToken: number;
+  readonly copyState: Copy;
 
-  constructor(model: NodeView, timers: Timer[], nextToken: number) {
+  constructor(model: NodeView, timers: Timer[], nextToken: number, copyState: Copy) {
     this.id = model.id;
     this.index = model.index;
-    this.state = clone(model.state);
+    this.copyState = copyState;
+    this.state = copyState(model.state);
     this.durable = model.durable;
     this.incarnation = model.incarnation;
     this.timers = timers;
@@ -41,7 +43,7 @@ export class LightNode implements NodeView {
   }
 
   fork(): LightNode {
-    const copy = new LightNode(this, this.timers.slice(), this.nextToken);
+    const copy = new LightNode(this, this.timers.slice(), this.nextToken, this.copyState);
     copy.waitsForDisk = this.waitsForDisk;
     copy.slowDisk = this.slowDisk?.fork() ?? null;
     return copy;

@@ -1,5 +1,6 @@
 /** The engine's world in which light worlds begin, and what follows from it. */
-import { clone, copierOf, EventKind, isEventual, isForkable, leftOf } from '../../engine/index.ts';
+import { copierOf, EventKind, isEventual, isForkable, leftOf } from '../../engine/index.ts';
+import { stateCopyOf, type Copy } from '../../engine/index.ts';
 import type { AnyMessage, Copier, NodeRuntime, PendingEvent } from '../../engine/index.ts';
 import type { Watcher, World } from '../../engine/index.ts';
 import { isLeaderless } from '../bounds.ts';
@@ -58,8 +59,12 @@ export class Origin {
     this.commands = hasPut ? [{ type: 'put', key: 'x' }, ...scope.requests] : scope.requests;
     this.lastEpoch = config.bounds?.epochs ?? Infinity;
     this.copier = copierOf(protocol.durable);
-    this.nodes = world.nodes.map((one) => new LightNode(one, timersOf(one), one.disk.nextToken));
-    this.messages = pendingIn(world, ({ kind }) => kind === EventKind.message).map(envelopeOf);
+    const copyState = stateCopyOf(protocol);
+    this.nodes = world.nodes.map(
+      (one) => new LightNode(one, timersOf(one), one.disk.nextToken, copyState),
+    );
+    const pending = pendingIn(world, ({ kind }) => kind === EventKind.message);
+    this.messages = pending.map((event) => envelopeOf(event, copyState));
     this.clients = world.clients.length === 0 ? null : clientsOf(world);
     const eventual = new Set(config.invariants.filter(isEventual).map(({ id }) => id));
     this.watchers = world.watchers.filter(({ id }) => !eventual.has(id));
@@ -92,6 +97,6 @@ function timersOf({ timers, index: node }: NodeRuntime): Timer[] {
 }
 
 /** A handler may change the message, which the engine's other worlds share. */
-function envelopeOf({ from, actor: to, payload, at, cause }: PendingEvent): Envelope {
-  return { kind: 'message', from, to, message: clone(payload as AnyMessage), at, cause };
+function envelopeOf({ from, actor: to, payload, at, cause }: PendingEvent, copy: Copy): Envelope {
+  return { kind: 'message', from, to, message: copy(payload as AnyMessage), at, cause };
 }

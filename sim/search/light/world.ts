@@ -3,6 +3,7 @@
  * or tallies. Its caller picks each step. It gives no verdict; see `confirm.ts`.
  */
 import {
+  acrossBorder,
   Disk,
   dueAt,
   EventKind,
@@ -314,6 +315,7 @@ export class LightWorld implements WorldView {
 
   private handle(node: LightNode, step: PlanStep, request?: Request): void {
     const { protocol } = this;
+    const { config } = this.origin.world;
     const effects = this.effects.of(node);
     this.sender = -1;
     const { state } = node;
@@ -322,7 +324,12 @@ export class LightWorld implements WorldView {
       const handler = protocol.onMessage[step.message.type];
       if (handler === undefined) throw new Error(`no handler for ${step.message.type}`);
       this.sender = step.from;
-      handler(state, this.nodeIds[step.from] as string, step.message, effects);
+      handler(
+        state,
+        this.nodeIds[step.from] as string,
+        acrossBorder(config, step.message),
+        effects,
+      );
     } else if (step.kind === 'timer') {
       const handler = protocol.onTimer[step.name];
       if (handler === undefined) throw new Error(`no handler for the timer ${step.name}`);
@@ -331,7 +338,7 @@ export class LightWorld implements WorldView {
       effects.sync(node.slowDisk as Disk);
     } else if (request !== undefined) {
       if (step.kind === 'client' && this.clients?.admits(step.event) === false) return;
-      protocol.onRequest(state, request, effects);
+      protocol.onRequest(state, acrossBorder(config, request), effects);
     } else {
       this.stop(node);
     }

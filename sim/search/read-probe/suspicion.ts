@@ -1,5 +1,5 @@
 /** Notices a replaced leader that would still answer a read. That is only a suspicion. */
-import { clone, hasOverdueLease } from '../../engine/index.ts';
+import { hasOverdueLease, stateCopyOf } from '../../engine/index.ts';
 import type { EventRecord, Observer, Request, World } from '../../engine/index.ts';
 
 /** Two nodes that both believe they lead, by their indices. */
@@ -108,7 +108,7 @@ export function readsAnswered(world: World, index: number, delays: readonly numb
     },
   } as never;
   try {
-    const state = clone(node.state);
+    const state = stateCopyOf(protocol)(node.state);
     for (const [asked, delay] of delays.entries()) {
       now = world.now + delay;
       while ((leases[0]?.deadline ?? Infinity) < now) {

@@ -1,10 +1,10 @@
 /** The advice about a search as a whole, about stopped runs, and about earlier failures. */
 import { tickets } from '../../pipeline/table/sources.ts';
 import { APP, RAFT, run, schism, search } from '../example.ts';
-import { KNOWN, own, OWN } from '../examples/modules.ts';
+import { ALONE, KNOWN, own, OWN } from '../examples/modules.ts';
 import { app } from '../examples/programs.ts';
 import { EXHAUST } from '../examples/scenarios.ts';
-import { fitting, type Advice } from './row.ts';
+import { fitting, gone, type Advice } from './row.ts';
 
 const EXPECTING = { ...RAFT, expect: 'violates' };
 const SELLING_EPOCHS = 'protocol.observe = ({ sold }) => ({ log: null, epoch: sold });';
@@ -54,6 +54,12 @@ export const ofSearches: Advice = {
         own(tickets('wrong')),
       ),
       { says: ['bounds.requests'], omits: ['bounds.epochs'] },
+    ),
+  ],
+  'monitor-without-hash': [
+    gone(
+      'with a hash',
+      schism(EXHAUST, ALONE, own(tickets('right').replace('fork:', 'hash: () => 0, fork:'))),
     ),
   ],
   'time-not-modelled': 'names its cause',

@@ -107,6 +107,7 @@ export const ofModules: Examples = {
   'progress-check-cut': search(24, OWN, own(floodingStall)),
   'violated-while-node-down': search(64, OWN, own(rollCall(3, undefined))),
   'time-not-modelled': schism(EXHAUST, ALONE, own(right)),
+  'monitor-without-hash': schism(EXHAUST, ALONE, own(right)),
   'no-event-possible': schism(
     `${EXHAUST} --bounds crashes=0,requests=0`,
     ALONE,

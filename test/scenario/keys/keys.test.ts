@@ -74,8 +74,9 @@ async function outcomeOf(kind: KindOfNodes, key: ScenarioKey, probe: Probe): Pro
 }
 
 function isLeftOut(kind: KindOfNodes, key: ScenarioKey): boolean {
-  // Schism writes these keys for classes only, and a warning cannot tell a module from a class.
+  // Schism writes these keys for only one of the two, and a warning cannot tell them apart.
   if (kind === 'module') return keyUses[key].join() === 'class';
+  if (kind === 'class' && keyUses[key].join() === 'module') return true;
   // Loading moves `workload` to this key, so that probe covers it.
   if (kind === 'adapter' && key === 'adapter_workload') return true;
   // For these kinds, only the soak repeats the keys that protocols and programs share.

@@ -93,6 +93,10 @@ export function probesFor(kind: KindOfNodes): Readonly<Record<ScenarioKey, Probe
       value: true,
       given: { duration: '2s', beyond_tolerance: true, cluster_config: { failure_tolerance: 1 } },
     },
+    'network_assumptions.shared_messages': {
+      value: true,
+      ...(kind === 'module' && { read: (subject) => worldOf(subject).copiesMessages }),
+    },
     'network_assumptions.lies_ignore_headers': {
       value: true,
       ...(kind === 'class' && {

@@ -9,6 +9,7 @@ import {
   EventQueue,
   finish,
   forkWatchers,
+  isOfUser,
   isTimer,
   mix,
   PendingEvents,
@@ -73,9 +74,9 @@ export class NodeStatesTable {
   constructor(config: WorldConfig, symmetric: boolean) {
     const { network } = config;
     const reliable = { ...network, lossPpm: 0, duplicatePpm: 0 };
-    // Equal messages are stored once and shared between states, so `careful` freezes them.
+    // Equal messages are stored once and shared between states, so no handler may change them.
     this.world = new World({ ...config, network: reliable, careful: true }, orderOnly);
-    this.parts = new Parts(this.world.nodeIds, symmetric);
+    this.parts = new Parts(this.world.nodeIds, symmetric, isOfUser(config.protocol));
     this.start = this.transition([]);
   }
 

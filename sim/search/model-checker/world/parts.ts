@@ -2,7 +2,7 @@
  * Interns the nodes and messages of world states, with their hashes under every renaming. This is
  * Spin's COLLAPSE compression (Holzmann, "State Compression in SPIN", 1997).
  */
-import { finish, mix, mixString } from '../../../engine/index.ts';
+import { finish, mix, mixString, sharingIn } from '../../../engine/index.ts';
 import type { EventKind, NodeId, NodeRuntime, Payload, Write } from '../../../engine/index.ts';
 import { Names, RenamedHash, type Lane } from '../renamed-hash.ts';
 import { Renamings } from '../symmetry.ts';
@@ -37,6 +37,8 @@ export class Parts {
   readonly renamings: Renamings;
   private readonly hash: RenamedHash;
   private readonly symmetric: boolean;
+  /** Two parts of a state or a message may be one object. */
+  private readonly mayShare: boolean;
   /** By renaming. */
   private readonly namesBy: readonly Names[];
   /** By node, and by receiver and sender: names that no renaming changes. */
@@ -45,7 +47,8 @@ export class Parts {
   private readonly nodeKeys = new Map<number, NodePart>();
   private readonly messageKeys = new Map<number, MessagePart>();
 
-  constructor(nodeIds: readonly NodeId[], symmetric: boolean) {
+  constructor(nodeIds: readonly NodeId[], symmetric: boolean, mayShare: boolean) {
+    this.mayShare = mayShare;
     this.hash = new RenamedHash(nodeIds);
     this.symmetric = symmetric;
     this.renamings = new Renamings(symmetric ? nodeIds.length : 0);
@@ -117,8 +120,11 @@ export class Parts {
   private ofNode(runtime: NodeRuntime, renaming: number, lane: Lane): number {
     const names = this.namesBy[renaming] as Names;
     const seed = mix(SEEDS[lane], this.place(runtime.index, renaming));
+    const sharing = this.sharingIn(runtime.state);
     return finish(
-      this.contentOfNode(seed, runtime, names, lane, (node) => this.place(node, renaming)),
+      this.contentOfNode(seed ^ sharing, runtime, names, lane, (node) =>
+        this.place(node, renaming),
+      ),
     );
   }
 
@@ -175,7 +181,11 @@ export class Parts {
   ): number {
     const names = this.namesBy[renaming] as Names;
     const h = mix(mix(SEEDS[lane], this.place(to, renaming)), this.place(from, renaming));
-    return finish(this.hash.of(mix(h, kind), payload, names, lane));
+    return finish(this.hash.of(mix(h, kind) ^ this.sharingIn(payload), payload, names, lane));
+  }
+
+  private sharingIn(value: unknown): number {
+    return this.mayShare ? sharingIn(value) : 0;
   }
 
   private invariantOfMessage({

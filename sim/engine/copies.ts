@@ -1,0 +1,116 @@
+/**
+ * The copies that make a user's protocol run alike in a run, a search and a replay. A built-in
+ * protocol changes no message and has no object twice in a state, so it needs none of them.
+ */
+import { clone, isForkable } from './clone.ts';
+import { mix } from './hash.ts';
+import { isRecord } from './plain.ts';
+import type { AnyProtocol } from './protocol.ts';
+
+export type Copy = <T>(value: T) => T;
+
+type Fields = Record<string, unknown>;
+
+/** Whether its handlers come from a user's module. A class copies its own values. */
+export function isOfUser(protocol: AnyProtocol): boolean {
+  return (protocol as { readonly isBuiltIn?: boolean }).isBuiltIn === false;
+}
+
+/** The function that copies the states of this protocol. */
+export function stateCopyOf(protocol: AnyProtocol): Copy {
+  return isOfUser(protocol) ? cloneGraph : clone;
+}
+
+/** What a node or the network gets of a message, a request, a reply or the options. */
+export function acrossBorder<T>(config: { readonly copiesMessages?: boolean }, value: T): T {
+  return config.copiesMessages === true ? cloneGraph(value) : value;
+}
+
+/**
+ * Like `clone`, but parts that are one object in `value` are one object in the copy too. Parts that
+ * are not plain data, such as a `Map`, stay the same object.
+ */
+function cloneGraph<T>(value: T): T {
+  if (typeof value !== 'object' || value === null) return value;
+  // `Object.freeze({ type, log })` does not freeze the log, and no check has done so yet.
+  const isShared = Object.isFrozen(value) && Object.values(value).every(Object.isFrozen);
+  return isShared && !isForkable(value) ? value : (copyOf(value, new Seen()) as T);
+}
+
+function partOf(value: object, seen: Seen): object {
+  if (Object.isFrozen(value) && !isForkable(value)) return value;
+  return seen.get(value) ?? copyOf(value, seen);
+}
+
+function copyOf(value: object, seen: Seen): object {
+  if (Array.isArray(value)) {
+    const list: unknown[] = seen.add(value, value.slice());
+    for (let i = 0; i < list.length; i++) {
+      const item = list[i];
+      if (typeof item === 'object' && item !== null) list[i] = partOf(item, seen);
+    }
+    return list;
+  }
+  if (isForkable(value)) return seen.add(value, value.fork());
+  const copy = shallowCopyOf(value);
+  if (copy === null) return value;
+  seen.add(value, copy);
+  for (const field of Object.keys(copy)) {
+    const content = copy[field];
+    if (typeof content === 'object' && content !== null) copy[field] = partOf(content, seen);
+  }
+  return copy;
+}
+
+/** Null unless it is plain data. A table without a prototype must not gain one. */
+function shallowCopyOf(value: object): Fields | null {
+  if (value.constructor === Object) return { ...value };
+  if (!isRecord(value)) return null;
+  if (Object.getPrototypeOf(value) !== null) return { ...value };
+  return Object.assign(Object.create(null) as Fields, value);
+}
+
+/** Up to this many objects, a list is searched faster than a `Map` is filled. */
+const MOST_LISTED = 32;
+
+/** The objects that have been copied, each with its copy. */
+class Seen {
+  /** Originals at even places, each followed by its copy. */
+  private readonly pairs: object[] = [];
+  private others: Map<object, object> | null = null;
+
+  get(original: object): object | undefined {
+    const { pairs } = this;
+    for (let i = 0; i < pairs.length; i += 2) if (pairs[i] === original) return pairs[i + 1];
+    return this.others?.get(original);
+  }
+
+  add<Copied extends object>(original: object, copy: Copied): Copied {
+    if (this.pairs.length < 2 * MOST_LISTED) this.pairs.push(original, copy);
+    else (this.others ??= new Map()).set(original, copy);
+    return copy;
+  }
+}
+
+/**
+ * A hash of which parts of a value are one object; 0 if none are. Two states with equal contents
+ * behave differently if it differs.
+ */
+export function sharingIn(whole: unknown): number {
+  const places = new Map<object, number>();
+  let hash = 0;
+  let place = 0;
+  const visit = (value: unknown): void => {
+    place++;
+    if (typeof value !== 'object' || value === null) return;
+    const first = places.get(value);
+    if (first !== undefined) {
+      hash = mix(mix(hash, first), place);
+    } else if (isForkable(value) || !Object.isFrozen(value)) {
+      places.set(value, place);
+      if (!isForkable(value)) Object.values(value).forEach(visit);
+    }
+  };
+  visit(whole);
+  return hash;
+}
