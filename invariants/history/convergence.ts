@@ -8,6 +8,7 @@ import { type Model, canonical, valueKey } from './model.ts';
 import { DIRTY_READ, DIVERGENCE, INVENTED_VALUE } from './names/anomaly.ts';
 import { type CheckOptions, type CheckResult, type Verdict, budgetOf } from './result.ts';
 import { weakenFor } from './weaken.ts';
+import { NO_FINAL_READS } from './undecided.ts';
 
 /** What the simulator knows of one live replica at the end of a run. */
 export interface Replica {
@@ -63,10 +64,9 @@ export function checkConvergence(
   const { quiescentAt } = options;
   const base = { algorithm: 'final reads', operations: history.length, configurations: 0 };
   if (quiescentAt === undefined)
-    return merged(base, { verdict: 'unknown', exhausted: 'the run ended before quiescence' });
+    return merged(base, { verdict: 'unknown', exhausted: NO_FINAL_READS.quiescence });
   const verdict = judge(history, model, quiescentAt);
-  if (verdict === 'unknown')
-    return merged(base, { verdict, exhausted: 'no read came after quiescence' });
+  if (verdict === 'unknown') return merged(base, { verdict, exhausted: NO_FINAL_READS.lateRead });
   if (verdict === 'valid' || options.counterexample === false) return merged(base, { verdict });
   const found = shrink({
     history,

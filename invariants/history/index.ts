@@ -41,3 +41,4 @@ export { anomalyOf, anomalyOfSet } from './names/name.ts';
 export { lastFaultIn, NO_FAULT, readFacts } from './read-after-fault.ts';
 export { writeEvidence, writeFacts, type Call } from './written-value.ts';
 export { areConnected, isSplit, reaches } from './reach.ts';
+export { undecidedFacts } from './undecided.ts';

@@ -31,6 +31,7 @@ import {
   type Settling,
 } from './requirements.ts';
 import { lastFaultIn, NO_FAULT, readFacts, showsState } from './read-after-fault.ts';
+import { undecidedFacts } from './undecided.ts';
 import { writeFacts } from './written-value.ts';
 
 /**
@@ -46,7 +47,7 @@ interface About {
 
 /** Wraps a check as an invariant. Without a client history, the invariant stays untested. */
 function invariantOf(about: About, check: Requirement): Invariant {
-  return { ...about, canContinue: true, create: () => new HistoryMonitor(check) };
+  return { ...about, canContinue: true, create: () => new HistoryMonitor(about.id, check) };
 }
 
 export const historyInvariants: readonly Invariant[] = [
@@ -158,6 +159,7 @@ export const historyInvariants: readonly Invariant[] = [
 
 class HistoryMonitor implements Monitor {
   isVacuous = true;
+  private readonly id: string;
   private readonly check: Requirement;
   /** The number of responses at the last check. */
   private seen = 0;
@@ -165,7 +167,8 @@ class HistoryMonitor implements Monitor {
   private lastFault = NO_FAULT;
   private facts: readonly RunFact[] = [];
 
-  constructor(check: Requirement) {
+  constructor(id: string, check: Requirement) {
+    this.id = id;
     this.check = check;
   }
 
@@ -199,7 +202,7 @@ class HistoryMonitor implements Monitor {
   }
 
   fork(): HistoryMonitor {
-    const copy = new HistoryMonitor(this.check);
+    const copy = new HistoryMonitor(this.id, this.check);
     copy.lastFault = this.lastFault;
     copy.facts = this.facts;
     copy.isVacuous = this.isVacuous;
@@ -227,7 +230,10 @@ class HistoryMonitor implements Monitor {
     const result = check(history);
     this.isJudged = result.verdict !== 'unknown' && isTelling(world, history, kind);
     this.isVacuous &&= !showsState(history);
-    this.facts = readFacts(history, this.isJudged, this.lastFault);
+    this.facts = [
+      ...readFacts(history, this.isJudged, this.lastFault),
+      ...undecidedFacts(this.id, result.exhausted),
+    ];
     if (result.verdict !== 'invalid') return null;
     const model = modelOf(kind) ?? undefined;
     const operations = toModelOperations(history, kind);

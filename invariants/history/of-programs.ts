@@ -9,6 +9,7 @@ import { describeOperation } from './explain.ts';
 import { acceptsFailures, findingOfAnomaly } from './names/finding.ts';
 import { BLIND_WRITES, lastFaultIn, NO_FAULT, readFacts } from './read-after-fault.ts';
 import type { CheckResult } from './result.ts';
+import { undecidedFacts } from './undecided.ts';
 import { writeFacts } from './written-value.ts';
 import { check, ConsistencyError, questionOf } from './check.ts';
 import { models } from './models/index.ts';
@@ -42,6 +43,7 @@ class Recorded implements Monitor {
   private isShared = false;
   private lastAt = 0;
   private writeFacts: readonly RunFact[] = [];
+  private exhausted: string | undefined;
   private lastFault = NO_FAULT;
   /** By node: its incarnation, its number of records, and its open operations. */
   private seen: readonly {
@@ -157,6 +159,7 @@ class Recorded implements Monitor {
         : error;
     }
     this.judged = result.verdict !== 'unknown' && history.some(({ outcome }) => outcome === 'ok');
+    this.exhausted = result.exhausted;
     this.writeFacts = writeFacts(read.history);
     if (result.verdict !== 'invalid') return null;
     const question = questionOf(read.history, model, { consistency });
@@ -173,6 +176,7 @@ class Recorded implements Monitor {
     return [
       ...outcomes,
       ...this.writeFacts,
+      ...undecidedFacts(`programs/${this.consistency}`, this.exhausted),
       ...readFacts(this.operations, this.judged, this.lastFault),
     ];
   }
@@ -183,6 +187,7 @@ class Recorded implements Monitor {
     copy.operations = this.operations;
     [this.isShared, copy.isShared] = [true, true];
     copy.writeFacts = this.writeFacts;
+    copy.exhausted = this.exhausted;
     copy.lastAt = this.lastAt;
     copy.lastFault = this.lastFault;
     copy.seen = this.seen;

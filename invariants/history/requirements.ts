@@ -14,6 +14,7 @@ import type { CheckOptions, CheckResult } from './result.ts';
 import { checkSequential } from './sequential/check.ts';
 import { checkSession, type SessionGuarantee } from './session.ts';
 import { checkListAppend } from './transactions/check-list-append.ts';
+import { NO_FINAL_READS } from './undecided.ts';
 
 export type OperationsKind = OperationsConfig['kind'];
 
@@ -116,7 +117,7 @@ export const causalConvergence = causalAs('CCv');
 export const eventual: Requirement = (history, kind, options = {}) => {
   const result = converges(history, kind, options);
   if (result.verdict !== 'invalid' || options.settling?.isSplit !== true) return result;
-  return resultOf('a partition lasts', toModelOperations(history, kind));
+  return resultOf(NO_FINAL_READS.partition, toModelOperations(history, kind));
 };
 
 const converges: Requirement = (history, kind, { settling, ...options } = {}) => {
@@ -124,11 +125,11 @@ const converges: Requirement = (history, kind, { settling, ...options } = {}) =>
   const model = modelOf(kind);
   const { since, forUs, isFinal = false } = settling ?? { since: 0, forUs: 0 };
   const updatedAt = lastUpdate(words, isFinal);
-  if (updatedAt === null) return resultOf('the run ended before quiescence', words);
+  if (updatedAt === null) return resultOf(NO_FINAL_READS.quiescence, words);
   const quiescentAt = Math.max(updatedAt, since) + forUs;
   if (model?.access !== undefined)
     return checkConvergence(words, model, merged(options, { quiescentAt }));
-  if (!isFinal) return resultOf('the run has no final reads', words);
+  if (!isFinal) return resultOf(NO_FINAL_READS.phase, words);
   return resultOf(findDisagreement(words, quiescentAt), words, options.counterexample);
 };
 

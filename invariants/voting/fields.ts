@@ -59,6 +59,7 @@ export function isClosed(shown: Shown, position: string): boolean {
 export class FieldReader {
   /** The first problem of each field. With any, the result of `read` is incomplete. */
   readonly problems = new Map<string, string>();
+  hasVoteForNull = false;
   private readonly observed: Observed;
   private readonly before: Shown | undefined;
   private readonly choose: Choose;
@@ -146,6 +147,7 @@ export class FieldReader {
     if (ballot === undefined || value === undefined) return undefined;
     // Many acceptors begin with such a placeholder.
     if (value.value === null && ballot.round <= 0) return undefined;
+    this.hasVoteForNull ||= value.value === null;
     const areSet = [ballot, promise].every(({ round }) => round > 0 && round < Infinity);
     if (!areSet || typeof ballot.node === typeof promise.node) return { ...value, ballot };
     return this.refuse(`${place}.ballot`, vote['ballot'], 'a ballot of the same form as promised');

@@ -56,7 +56,7 @@ export function namedVoting(
     tallied() {
       const doubts = [hints ?? [], readings.doubt ?? []].flat();
       const facts = doubts.map((hint) => runFact('rule-hint', { rule: voting.id, hint }));
-      return [...facts, ...factsOf(readings.likeliest)];
+      return [...facts, ...factsOf(readings.likeliest), ...nullVotesIn(readings)];
     },
     fork: () => failing(readings.fork(), hints),
     hash: (place) => readings.hash(place),
@@ -64,8 +64,16 @@ export function namedVoting(
   return { ...voting, create: () => failing(new Readings([new VotingMonitor(source)]), null) };
 }
 
+function dropped(cause: 'excused' | 'unasked'): RunFact {
+  return runFact('check-outcome', { invariant: voting.id, outcome: 'dropped', cause });
+}
+
+function nullVotesIn({ likeliest }: Readings): RunFact[] {
+  return likeliest.hasVoteForNull ? ['vote-for-null'] : [];
+}
+
 function factsOf(monitor: VotingMonitor): RunFact[] {
-  if (monitor.isExcused) return ['voting-excused'];
+  if (monitor.isExcused) return [dropped('excused')];
   return monitor.judged ? [] : testedKeys(monitor).map((key) => runFact('key-tested', key));
 }
 
@@ -80,6 +88,8 @@ class Warner implements Monitor {
   readonly judged = false;
   private monitor: Readings | null;
   private warnings: readonly Warning[];
+  /** What the monitor had seen when it warned. */
+  private lastFacts: readonly RunFact[] = [];
 
   constructor(monitor: Readings | null, warnings: readonly Warning[]) {
     this.monitor = monitor;
@@ -89,7 +99,10 @@ class Warner implements Monitor {
   afterEvent(world: WorldView, node: number): null {
     if (this.monitor === null) return null;
     const finding = this.monitor.afterEvent(world, node);
-    if (finding !== null) this.warnings = [{ ...finding, id: BROKEN }];
+    if (finding !== null) {
+      this.warnings = [{ ...finding, id: BROKEN }];
+      this.lastFacts = nullVotesIn(this.monitor);
+    }
     if (finding !== null || this.monitor.likeliest.problems.length > 0) this.monitor = null;
     return null;
   }
@@ -99,12 +112,14 @@ class Warner implements Monitor {
   }
 
   tallied(): readonly string[] {
-    if (this.warnings.length > 0) return [BROKEN];
-    return this.monitor === null ? ['votes-unobserved'] : [];
+    if (this.warnings.length > 0) return [dropped('unasked'), ...this.lastFacts];
+    return this.monitor === null ? ['votes-unobserved'] : nullVotesIn(this.monitor);
   }
 
   fork(): Monitor {
-    return new Warner(this.monitor?.fork() ?? null, this.warnings);
+    const copy = new Warner(this.monitor?.fork() ?? null, this.warnings);
+    copy.lastFacts = this.lastFacts;
+    return copy;
   }
 
   /** A warning adds no states to an exhaustive search. */

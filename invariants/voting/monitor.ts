@@ -34,6 +34,8 @@ export class VotingMonitor {
   /** Whether a node has given a promise or a vote that it must keep. */
   hasBoundNode = false;
   hasBindingVote = false;
+  /** Agreement reads a decision of null as none, so it cannot compare the value of such a vote. */
+  hasVoteForNull = false;
   /** Why the last observation does not fit. The monitor cannot go on then. */
   problems: readonly string[] = [];
   /** A fault that the protocol need not tolerate has broken a rule. */
@@ -137,6 +139,7 @@ export class VotingMonitor {
     const reader = new FieldReader(seen, before, (choice) => this.choose(choice, twins));
     const now = reader.read(world.nodeIds);
     this.problems = [...reader.problems.values()];
+    this.hasVoteForNull ||= reader.hasVoteForNull;
     record.shown[node] = now;
     if (before === undefined) this.initial = new Set([...this.initial, ...now.decisions.keys()]);
     return {

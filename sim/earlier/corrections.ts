@@ -1,5 +1,6 @@
 /** The rows about built-in protocols: their corrected bugs, and their added checks. */
-import { chosenIds, factsOf, faultModelOf, setting, type Correction } from '../scenario/index.ts';
+import { chosenIds, classKind, factsOf, faultModelOf, setting } from '../scenario/index.ts';
+import type { Correction } from '../scenario/index.ts';
 import type { EarlierRow, Written } from './row.ts';
 import { isUpTo, type StoredRun } from './stored-run.ts';
 
@@ -65,7 +66,7 @@ export const laterInvariants: EarlierRow = {
 
 function uncheckedIds({ release, trace }: StoredRun, { scenario, catalogue }: Written): string[] {
   const entry = catalogue.protocols.get(scenario.protocol);
-  if (entry?.corrections === undefined || trace === null) return [];
+  if (entry?.corrections === undefined || entry.nodeKind === classKind || trace === null) return [];
   if (!isUpTo(release, LAST_WITH_FEWER_INVARIANTS)) return [];
   const chosen = chosenIds(scenario, entry, catalogue);
   // A trace that was cut short lists no invariant.

@@ -1,7 +1,66 @@
-/** What became of a check of progress in a run. Types only. */
+/** What became of a check in a run. sim/evidence counts it over all runs. Types only. */
 
-/** A check is `decided` or `open` in a run. Each other outcome adds why, or what it has seen. */
-export type CheckOutcome = { readonly invariant: string } & (
+/** Each check has one ending in each run, and any number of notes that explain it. */
+export type CheckOutcome = CheckEnding | CheckNote;
+
+/** sim/evidence derives it when the run is over. */
+export type CheckEnding = {
+  readonly invariant: string;
+  /** Its monitor is not `judged`. Such a check is untested if every run says so. */
+  readonly isUnjudged?: true;
+} & (
+  | { readonly outcome: 'held' | 'violated'; readonly cause?: never }
+  /** `vacuous`: its monitor says so. `on-demand`: it waits for a report that need not come. */
+  | { readonly outcome: 'nothing-to-check'; readonly cause?: 'vacuous' | 'on-demand' }
+  | { readonly outcome: 'undecided'; readonly cause: WhyUndecided }
+  /** `unlisted`: it is a default, and the list `invariants` leaves it out. */
+  | { readonly outcome: 'off'; readonly cause: 'skipped' | 'unlisted'; readonly isOnDemand?: true }
+);
+
+export type WhyUndecided =
+  | WhyDropped
+  | `no-${'quiet-phase' | 'end' | 'quorum' | 'final-reads' | 'answer'}`
+  | ('checker-gave-up' | 'event-limit' | 'known-failure');
+
+export type WhyDropped =
+  /** The run had left its `bounds`. */
+  | 'beyond-bounds'
+  /** A lie had lacked a required field. */
+  | 'malformed-lie'
+  /** The search kept a node down, and the check may need all nodes. */
+  | 'node-down'
+  /** The check fails in the added time without faults too. */
+  | 'added-time'
+  /** A fault that the protocol need not tolerate explains the finding. */
+  | 'excused'
+  /** The test has not asked for the check. */
+  | 'unasked';
+
+/**
+ * Code that learns why a check cannot decide, or that drops a finding, makes a note: with
+ * `noteOutcome`, or in a monitor's `tallied` as the fact `check-outcome`.
+ */
+export type CheckNote = { readonly invariant: string } & (
+  | ProgressNote
+  /** What the run did not give the check. */
+  | {
+      readonly outcome: 'lacks';
+      readonly cause: 'subject' | 'decision' | 'quiet-phase' | 'end' | 'quorum' | 'final-reads';
+    }
+  /** It had a finding, which has failed no run. */
+  | { readonly outcome: 'dropped'; readonly cause: WhyDropped }
+  /** Its checker could not decide the run's history. `cause` is the checker's own reason. */
+  | { readonly outcome: 'gave-up'; readonly cause: string }
+  /** The run reached `max_events` before its end, at which the check looks. */
+  | { readonly outcome: 'cut-short'; readonly cause?: never }
+  /** A phase that Schism has added to the run ended with an error. `cause` is its first line. */
+  | { readonly outcome: 'abandoned'; readonly phase: AddedPhase; readonly cause: string }
+);
+
+export type AddedPhase = 'bare-quorum' | 'lasting-faults' | 'long-run';
+
+/** A check of progress is `decided` or `open`. Each other note adds why, or what it has seen. */
+type ProgressNote =
   | { readonly outcome: 'decided'; readonly cause?: 'single-decision' }
   | { readonly outcome: 'open'; readonly cause?: never }
   /**
@@ -12,5 +71,4 @@ export type CheckOutcome = { readonly invariant: string } & (
   /** A limit on events ended it before its deadline: that of a search's check, or the run's. */
   | { readonly outcome: 'cut'; readonly cause: 'check' | 'run' }
   /** It saw a stall under a demand that the test has not made. */
-  | { readonly outcome: 'stalled'; readonly cause: 'unasked' | 'idle' | 'further-requests' }
-);
+  | { readonly outcome: 'stalled'; readonly cause: 'unasked' | 'idle' | 'further-requests' };

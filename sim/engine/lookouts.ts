@@ -5,7 +5,7 @@
  */
 import { aside } from './aside.ts';
 import type { Finding, Monitor, Watcher } from './monitor.ts';
-import { stallCheckOf } from './outcomes.ts';
+import { noteAbandoned, stallCheckOf } from './outcomes.ts';
 import type { World } from './world-interface.ts';
 
 export function hasLastingFaults({ director, config }: World): boolean {
@@ -28,7 +28,8 @@ export function askLookout(
   lookout: Watcher,
   call: (monitor: Monitor) => Finding | null | undefined,
 ): Finding | null {
-  const stop = (): void => {
+  const stop = (error: unknown): void => {
+    noteAbandoned(world, 'lasting-faults', error, lookout.id);
     world.lookouts = lookoutsOf(world).filter((one) => one !== lookout);
   };
   world.looksForStall = true;

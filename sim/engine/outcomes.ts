@@ -1,6 +1,6 @@
-/** What became of the checks of progress in a run. sim/evidence counts it over all runs. */
-import type { CheckOutcome } from './check-outcome.ts';
-import { isEventual, type Invariant } from './monitor.ts';
+/** The notes of a run about its checks. sim/evidence counts them over all runs. */
+import type { AddedPhase, CheckNote } from './check-outcome.ts';
+import { handlersDoNotThrow, isEventual, type Invariant } from './monitor.ts';
 import type { World, WorldConfig } from './world-interface.ts';
 
 /** The codes of the warnings that tell an outcome. */
@@ -10,12 +10,23 @@ export const CHECK_CUT = 'progress-check-cut';
 export const IDLE_LAG = 'idle-member-stays-behind';
 export const LATER_STALL = 'stalled-on-further-requests';
 
-export function noteOutcome(world: World, outcome: CheckOutcome): void {
+export function noteOutcome(world: World, outcome: CheckNote): void {
   world.outcomes = [...(world.outcomes ?? []), outcome];
 }
 
+/** Notes that an error has ended a phase that the test has not asked for. */
+export function noteAbandoned(
+  world: World,
+  phase: AddedPhase,
+  error: unknown,
+  invariant = handlersDoNotThrow.id,
+): void {
+  const [cause = ''] = (error instanceof Error ? error.message : String(error)).split('\n', 1);
+  noteOutcome(world, { invariant, outcome: 'abandoned', phase, cause });
+}
+
 /** The outcomes that the run has noted. An excused stall is void once its check sees progress. */
-export function outcomesIn(world: World): readonly CheckOutcome[] {
+export function outcomesIn(world: World): readonly CheckNote[] {
   const { outcomes = [] } = world;
   return outcomes.filter(
     (one) => one.outcome !== 'excused' || one.isFinal || world.unjudged.includes(one.invariant),
@@ -30,7 +41,7 @@ export function adoptOutcomes(world: World, copy: World): void {
 }
 
 /** The id of the warning that tells this outcome, or null if it needs none. */
-export function warningOfOutcome({ invariant, outcome, cause }: CheckOutcome): string | null {
+export function warningOfOutcome({ invariant, outcome, cause }: CheckNote): string | null {
   if (outcome === 'excused') return `${STALL_EXCUSED}: ${invariant}`;
   if (outcome === 'cut') return `${CHECK_CUT}: ${invariant}`;
   if (outcome !== 'stalled') return null;

@@ -7,7 +7,7 @@ import type { DiskConfig } from './nodes/disk.ts';
 import type { Inboxes } from './nodes/inboxes.ts';
 import type { EventKind, FaultAction, HeldPart, Payload, PendingEvent, Struck } from './event.ts';
 import type { Finding, Invariant, Violation, Watcher } from './monitor.ts';
-import type { CheckOutcome } from './check-outcome.ts';
+import type { CheckNote } from './check-outcome.ts';
 import type { Network, NetworkConfig } from './network/network.ts';
 import type { AnyProtocol, LogEvent, NodeId, Plain, Signature } from './protocol.ts';
 import type { Draws } from './choices/draws.ts';
@@ -16,6 +16,7 @@ import type { ClientRuntime, NodeRuntime } from './nodes/node.ts';
 import type { PendingEvents } from './pending-events.ts';
 import type { Observer, WorldView } from './view.ts';
 import type { BoundsUsage, StatedBounds } from './stated-bounds.ts';
+import type { NotedFacts } from './nodes/noted-facts.ts';
 
 export interface World extends WorldView {
   readonly config: WorldConfig;
@@ -61,7 +62,7 @@ export interface World extends WorldView {
   /** The checks whose failure `excusesStall` has excused. They are off until the next fault. */
   excused?: readonly string[] | undefined;
   /** Replaced, never mutated, because forks share it. */
-  outcomes?: readonly CheckOutcome[] | undefined;
+  outcomes?: readonly CheckNote[] | undefined;
   /** See lookouts.ts. */
   lookouts?: readonly Watcher[] | undefined;
   /** While it is set, `faultsPending` leaves out `Director.lasting`. */
@@ -82,6 +83,7 @@ export interface World extends WorldView {
   spans: readonly FaultSpan[];
   known?: KnownInRun | undefined;
   exits?: ExitLog | null | undefined;
+  noted?: NotedFacts | null | undefined;
   draws: Draws;
   watchers: readonly Watcher[];
   /** A search has followed this run with a long outage, in which a program gave up. */
@@ -174,6 +176,8 @@ export interface WorldConfig {
   readonly invariants: readonly Invariant[];
   /** The ids of invariants that are turned off, although a monitor of others may report them. */
   readonly skipped?: readonly string[];
+  /** The defaults that the scenario's `invariants` and `skip` both leave out. */
+  readonly unlisted?: readonly Pick<Invariant, 'id' | 'isOnDemand'>[];
   readonly known?: readonly KnownEntry[];
   /** The id or the code of a warning that ends the run as a violation. */
   readonly stopsAtWarning?: string;

@@ -70,6 +70,7 @@ class Cluster implements World {
   hits: World['hits'] = undefined;
   spans: World['spans'] = [];
   exits: World['exits'] = null;
+  noted: World['noted'] = null;
   lastFault: FaultAction | null = null;
   withheldAt: World['withheldAt'] = -1;
   excused: World['excused'] = undefined;
@@ -152,6 +153,7 @@ class Cluster implements World {
       this.withheldAt = parent.withheldAt;
       this.excused = parent.excused;
       this.outcomes = parent.outcomes;
+      this.noted = parent.noted;
       this.lookouts = parent.lookouts && forkWatchers(parent.lookouts);
       this.looksForStall = parent.looksForStall === true;
       this.nextLookAt = parent.nextLookAt;

@@ -1,5 +1,5 @@
 /** How much a class has done: the runs that decided, and the functions that no run called. */
-import { hasFact, recordsIn } from '../engine/index.ts';
+import { factsIn, hasFact, recordsIn } from '../engine/index.ts';
 import type { RunFact, Tally, WithClassDetails, World } from '../engine/index.ts';
 import { reason, type Reason } from '../reasons/index.ts';
 import type { Scenario } from '../scenario/index.ts';
@@ -27,6 +27,13 @@ const LEAST_SHARE_AFTER_CHANGE = 0.02;
 const ENOUGH_RUNS_FOR_CHANGES = 100;
 /** How many functions the line of a pass names. */
 const NAMED = 20;
+
+/** What the nodes of a class have noted, and what their last states show. */
+export function classFacts({ protocol, correctNodes, noted }: World): RunFact[] {
+  const states = correctNodes.flatMap(({ state }) => state ?? []);
+  const atEnd = (protocol as WithClassDetails).factsAtEnd?.(states) ?? [];
+  return [...factsIn(noted), ...(atEnd as RunFact[])];
+}
 
 export function classDecisionFacts({
   protocol,

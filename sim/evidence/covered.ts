@@ -6,8 +6,8 @@ import { activityIn, functionsText } from './class-activity.ts';
 import { excusedIn, excusedText, type Excused } from './excused.ts';
 import { handlersIn, handlersText } from './handlers.ts';
 import { hitsIn } from './injected.ts';
-import { runsByCheck, singleDecisionRuns } from './outcomes.ts';
-import { untestedIn } from './untested.ts';
+import { checksIn, runsByCheck, singleDecisionRuns, untestedIn } from './outcomes.ts';
+import type { CheckCounts } from './outcomes.ts';
 import { neverJudgedIn } from './vacuous.ts';
 
 export interface Covered {
@@ -44,6 +44,10 @@ export interface Covered {
     readonly file: string;
     readonly line: number;
   }[];
+  /** What became of each check, by its id. */
+  readonly checks?: Readonly<Record<string, CheckCounts>>;
+  /** How many runs `max_events` has ended; absent if none. */
+  readonly cutRuns?: number;
   /** The ids of the invariants that had nothing to check in any run; absent without any. */
   readonly untested?: readonly string[];
   /** By check of progress: the runs of a search that gave it no answer; absent without any. */
@@ -85,6 +89,8 @@ export function coveredBy(tally: Readonly<Tally>, newStates: boolean | null = nu
     ...(tally.runs && tally['without-clients'] === tally.runs ? { withoutClients: true } : {}),
     ...(highestDecided > 0 && { highestDecided }),
     ...(excused !== null && { excused }),
+    checks: checksIn(tally),
+    ...(tally.cut !== undefined && { cutRuns: tally.cut }),
     ...(untested.length > 0 && { untested }),
     ...(Object.keys(leftOpen).length > 0 && { leftOpen }),
     ...(singleDecisions > 0 && { singleDecisionRuns: singleDecisions }),
@@ -129,6 +135,7 @@ export function coveredText(covered: Covered): string {
     covered.withoutClients && NO_REPLY_CHECKED,
     decisionsText(covered, played),
     highestDecided !== undefined && `decided up to position ${number(highestDecided)}`,
+    covered.cutRuns !== undefined && `${number(covered.cutRuns)} of ${played} reached max_events`,
     covered.excused && excusedText(covered.excused),
     raftRuns !== undefined && `Raft's five invariants were on in ${number(raftRuns)} of ${played}`,
     ...Object.entries(covered.leftOpen ?? {}).map(

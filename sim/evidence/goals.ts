@@ -3,7 +3,7 @@ import type { Tally } from '../engine/index.ts';
 import { reason, type Reason } from '../reasons/index.ts';
 import type { Catalogue, Scenario } from '../scenario/index.ts';
 import { lacksShows } from './shows.ts';
-import { untestedIn } from './untested.ts';
+import { untestedIn } from './outcomes.ts';
 
 /** The id of the goal that `shows` states. */
 export const SHOWS = 'shows';

@@ -2,7 +2,7 @@
  * The single definition of "inconclusive": runs without a violation pass only if everything that
  * the scenario asks for happened in at least one of them.
  */
-import { countOf, countsOf, hasFact, namesIn, recordsIn, type Tally } from '../engine/index.ts';
+import { countsOf, hasFact, namesIn, recordsIn, type Tally } from '../engine/index.ts';
 import { featuresOf, runFeatures } from './features.ts';
 import { isSometimesRule } from './goals.ts';
 import { knownReasons } from './known.ts';
@@ -16,6 +16,7 @@ import {
 } from '../scenario/index.ts';
 import { requestsText } from './covered.ts';
 import { faultsIn } from './injected.ts';
+import { runsByCheck, untestedIn } from './outcomes.ts';
 import { raftReasons } from './raft-inconclusive.ts';
 import { described, reason, type Reason } from '../reasons/index.ts';
 import { namedReasons, requirementReasons, serviceReasons } from './untested.ts';
@@ -70,7 +71,7 @@ const operations: Check = (scenario, tally) => {
   if (why !== undefined) return [described('workload-undecided', why)];
   const outcomes = countsOf(tally, 'operation');
   if (programs !== undefined) {
-    const isOpen = countOf(tally, 'open', `programs/${level}`) === tally.runs;
+    const isOpen = untestedIn(tally).includes(`programs/${level}`);
     if (Object.keys(outcomes).length === 0 || (!isOpen && 'ok' in outcomes)) return [];
     return [reason('no-checkable-operations', { level })];
   }
@@ -128,7 +129,7 @@ const stateMachine: Check = (scenario, tally) => {
     return [reason('replicas-not-compared', { machine }, featuresOf(scenario, tally))];
   }
   return ['history/linearizable', 'history/sequential']
-    .filter((id) => countOf(tally, 'open', id) === tally.runs)
+    .filter((id) => untestedIn(tally).includes(id))
     .map((invariant) => reason('history-undecided', { invariant }, featuresOf(scenario, tally)));
 };
 
@@ -191,14 +192,14 @@ const byzantineNodes: Check = (scenario, tally) => {
 };
 
 const rules: Check = (scenario, tally) =>
-  Object.entries(countsOf(tally, 'open')).flatMap(([invariant, runs]) => {
-    if (runs !== tally.runs || isSometimesRule(scenario, invariant)) return [];
+  untestedIn(tally).flatMap((invariant) => {
+    if (isSometimesRule(scenario, invariant)) return [];
     const [kind] = invariant.split('/');
     if (kind === 'finally') return [reason('finally-never-ran', {}, featuresOf(scenario, tally))];
     if (kind === 'sometimes') {
       return [reason('sometimes-never-true', { invariant }, runFeatures(tally))];
     }
-    if (countOf(tally, 'quorum-down', invariant) === runs) {
+    if (runsByCheck(tally, 'lacks', 'quorum')[invariant] === tally.runs) {
       const message = `${invariant} is untested: no quorum runs at the end; restart nodes`;
       return [described('eventually-had-no-time', message, { invariant })];
     }

@@ -5,6 +5,7 @@ import { adversaryOf } from '../faults/index.ts';
 import { reason, type Reason } from '../reasons/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 import { featuresOf } from './features.ts';
+import { runsByCheck } from './outcomes.ts';
 
 /** Fewer lies say too little about their share. */
 const ENOUGH_LIES = 100;
@@ -16,9 +17,8 @@ export function lieFacts(world: World): RunFact[] {
 }
 
 function effectFacts(world: World): RunFact[] {
-  const { ledger, openSignatures, signers, malformedLie } = adversaryOf(world);
+  const { ledger, openSignatures, signers } = adversaryOf(world);
   const facts: RunFact[] = [];
-  if (malformedLie !== null && world.usage.ignored !== null) facts.push('after-malformed-lie');
   if (openSignatures === null) return facts;
   if (ledger.warning !== null) facts.push('spoiled-accepted');
   if (signers.some((signer) => world.nodeIds.includes(signer))) facts.push('class-signs');
@@ -50,12 +50,15 @@ function liarsIn(done: FaultAction): readonly string[] {
 }
 
 export function lieWarnings(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
-  const malformed = tally['after-malformed-lie'];
+  const malformed = Object.values(runsByCheck(tally, 'dropped', 'malformed-lie')).reduce(
+    (sum, runs) => sum + runs,
+    0,
+  );
   const spoiled = tally['spoiled-accepted'];
   return [
     ...truthfulNodes(scenario, tally),
     ...unverifiedLies(tally),
-    ...(malformed === undefined ? [] : [reason(MALFORMED_LIE, { runs: malformed })]),
+    ...(malformed === 0 ? [] : [reason(MALFORMED_LIE, { runs: malformed })]),
     ...(spoiled === undefined ? [] : [reason(SPOILED_EVIDENCE, { runs: spoiled })]),
   ];
 }

@@ -1,97 +1,133 @@
-/** The one tally of what became of each check of progress. */
-import { countsOf, endOf, faultsToCome, isAwaited, outcomesIn } from '../engine/index.ts';
-import { recordsIn, runFact, stallCheckOf, UnderSearch } from '../engine/index.ts';
-import type { CheckOutcome, RunFact, Tally, World } from '../engine/index.ts';
-import { isMemberCheck, PROGRESS, progressOwed } from '../faults/index.ts';
-import type { Scenario } from '../scenario/index.ts';
+/** Reads the one tally of what became of each check in each run. */
+import { countsOf, handlersDoNotThrow, recordsIn } from '../engine/index.ts';
+import type { CheckOutcome, FormerCheckKind, Tally } from '../engine/index.ts';
 
-/** What the run has noted, and what its end shows. Each outcome counts once in a run. */
-export function outcomeFacts(scenario: Scenario, world: World): RunFact[] {
-  if (world.violation !== null) return [];
-  const ofPrograms = scenario.programs === undefined ? [] : endOutcomes(scenario, world);
-  const outcomes = [
-    ...outcomesIn(world),
-    ...deadlineOutcomes(scenario, world),
-    ...ofPrograms,
-    ...cutOutcomes(scenario, world),
-  ];
-  return [...new Set(outcomes.map((one) => runFact('check-outcome', one)))];
-}
+type Outcome = CheckOutcome['outcome'];
+type Counted<Of> = Of & { readonly count: number };
+type WithoutInvariant<Of> = Of extends unknown ? Omit<Of, 'invariant'> : never;
 
-/** Programs are checked at the end. A limit may stop a run before it, or while a check waits. */
-function endOutcomes({ duration, max_events: maxEvents }: Scenario, world: World): CheckOutcome[] {
-  const { now, config, counters, watchers } = world;
-  const isCutShort = counters.events >= maxEvents && now < endOf(world, duration);
-  if (world.faultsPending > 0 && !isCutShort) return [];
-  return watchers.flatMap(({ id, monitor }): CheckOutcome[] => {
-    const isOfEnd = monitor.atEnd !== undefined || monitor.overtimeUntil !== undefined;
-    if (!isOfEnd || config.checkedUntil?.[id] !== undefined) return [];
-    const isWaiting = (monitor.overtimeUntil?.(world) ?? 0) > now;
-    const missesEnd = isCutShort && monitor.atEnd !== undefined;
-    const isOpen = monitor.judged === false && (isWaiting || missesEnd);
-    return [{ invariant: id, outcome: isOpen ? 'open' : 'decided' }];
-  });
-}
+/** By check, a number of runs. The most frequent check comes first. */
+export type RunsByCheck = Record<string, number>;
 
-/** A run that ends before the deadline of a named check can pass it, but cannot fail it. */
-function deadlineOutcomes({ invariants: named }: Scenario, world: World): CheckOutcome[] {
-  if (named === undefined || world.faultsPending > 0) return [];
-  // The fault-free phase of a search ends early only once it has seen progress.
-  const wouldGoOn = world.director instanceof UnderSearch;
-  return world.config.invariants.flatMap((check): CheckOutcome[] => {
-    const { id: invariant, deadlineMs } = check;
-    if (deadlineMs === undefined || !named.includes(invariant)) return [];
-    if (world.unjudged.includes(invariant)) return [{ invariant, outcome: 'open' }];
-    const isLate = world.now - world.lastFaultAt > 1000 * deadlineMs(world, world);
-    return wouldGoOn || isLate ? [{ invariant, outcome: 'decided' }] : [];
-  });
-}
+/** What the facts in journals up to 0.13.0 stand for. Those do not say that a check has held. */
+const FORMER: Readonly<Record<FormerCheckKind, WithoutInvariant<CheckOutcome>>> = {
+  open: { outcome: 'nothing-to-check', isUnjudged: true },
+  vacuous: { outcome: 'nothing-to-check', cause: 'vacuous' },
+  'could-fail': { outcome: 'decided' },
+  'left-open': { outcome: 'open' },
+  stalled: { outcome: 'stalled', cause: 'unasked' },
+  'not-exercised': { outcome: 'lacks', cause: 'subject' },
+  'nothing-to-check': { outcome: 'lacks', cause: 'decision' },
+  'no-quiet-phase': { outcome: 'lacks', cause: 'quiet-phase' },
+  'end-unreached': { outcome: 'lacks', cause: 'end' },
+  'quorum-down': { outcome: 'lacks', cause: 'quorum' },
+  'beyond-bounds': { outcome: 'dropped', cause: 'beyond-bounds' },
+  'violated-while-down': { outcome: 'dropped', cause: 'node-down' },
+  'ended-early': { outcome: 'dropped', cause: 'added-time' },
+};
 
-/** The checks that were waiting for their deadline when a timed run reached `max_events`. */
-function cutOutcomes({ max_events: maxEvents }: Scenario, world: World): CheckOutcome[] {
-  if (world.counters.events < maxEvents || world.director instanceof UnderSearch) return [];
-  if (faultsToCome(world) > 0) return [];
-  return world.config.invariants.flatMap(({ id }): CheckOutcome[] => {
-    // These begin only with the commands of a search.
-    const check = id === PROGRESS || isMemberCheck(id) ? null : stallCheckOf(world.config, id);
-    const isCut =
-      check !== null && isAwaited(world, id) && 'deadlineUs' in progressOwed(world, check);
-    return isCut ? [{ invariant: id, outcome: 'cut', cause: 'run' }] : [];
-  });
-}
+/** The same for the facts that name no check. */
+const FORMER_PLAIN = [
+  ['after-malformed-lie', handlersDoNotThrow.id, 'malformed-lie'],
+  ['voting-excused', 'consensus/voting', 'excused'],
+  ['voting-rule-broken', 'consensus/voting', 'unasked'],
+] as const;
 
-export type CountedOutcome = CheckOutcome & { readonly count: number };
-
-/** The outcomes of all runs, the most frequent first. Journals up to 0.13.0 have other facts. */
-export function outcomesOfRuns(tally: Readonly<Tally>): CountedOutcome[] {
-  const former = (kind: 'could-fail' | 'left-open' | 'stalled', rest: object): CountedOutcome[] =>
-    Object.entries(countsOf(tally, kind)).map(
-      ([invariant, count]) => ({ invariant, count, ...rest }) as CountedOutcome,
-    );
-  return [
-    ...recordsIn(tally, 'check-outcome'),
-    ...former('could-fail', { outcome: 'decided' }),
-    ...former('left-open', { outcome: 'open' }),
-    ...former('stalled', { outcome: 'stalled', cause: 'unasked' }),
-  ];
-}
-
-/** By check: the runs in which it had this outcome, for any cause or for one. */
-export function runsByCheck(
+/** The entries of all runs with one of these outcomes, the most frequent first. */
+export function outcomesOfRuns<Wanted extends Outcome>(
   tally: Readonly<Tally>,
-  wanted: CheckOutcome['outcome'],
-  wantedCause?: CheckOutcome['cause'],
-): Record<string, number> {
+  ...wanted: readonly Wanted[]
+): Counted<CheckOutcome & { readonly outcome: Wanted }>[] {
+  const isWanted = ({ outcome }: { readonly outcome: Outcome }): boolean =>
+    wanted.includes(outcome as Wanted);
+  const former = Object.entries(FORMER)
+    .filter(([, rest]) => isWanted(rest))
+    .flatMap(([kind, rest]) =>
+      Object.entries(countsOf(tally, kind as FormerCheckKind)).map(([invariant, count]) => ({
+        invariant,
+        count,
+        ...rest,
+      })),
+    );
+  const plain = FORMER_PLAIN.flatMap(([kind, invariant, cause]) => {
+    const count = tally[kind];
+    return count === undefined ? [] : [{ invariant, outcome: 'dropped' as const, cause, count }];
+  });
+  const all = [...recordsIn(tally, 'check-outcome'), ...former, ...plain];
+  return all.filter(isWanted) as Counted<CheckOutcome & { readonly outcome: Wanted }>[];
+}
+
+function summed(entries: readonly Counted<{ readonly invariant: string }>[]): RunsByCheck {
   const runs = new Map<string, number>();
-  for (const { invariant, outcome, cause, count } of outcomesOfRuns(tally)) {
-    if (outcome !== wanted || (wantedCause !== undefined && cause !== wantedCause)) continue;
+  for (const { invariant, count } of entries) {
     runs.set(invariant, (runs.get(invariant) ?? 0) + count);
   }
-  return Object.fromEntries(runs);
+  return Object.fromEntries([...runs].toSorted(([a, m], [b, n]) => n - m || (a < b ? -1 : 1)));
+}
+
+/** The runs in which a check had this outcome, for any cause or for one. */
+export function runsByCheck<Wanted extends Outcome>(
+  tally: Readonly<Tally>,
+  wanted: Wanted,
+  wantedCause?: (CheckOutcome & { readonly outcome: Wanted })['cause'],
+): RunsByCheck {
+  const entries = outcomesOfRuns(tally, wanted);
+  return summed(entries.filter(({ cause }) => wantedCause === undefined || cause === wantedCause));
+}
+
+/** The checks that had it in every run. */
+export function inEveryRun(tally: Readonly<Tally>, runs: RunsByCheck): string[] {
+  return Object.keys(runs).filter((id) => runs[id] === tally.runs);
+}
+
+/** The runs that a check's monitor has not judged. */
+export function unjudgedRuns(tally: Readonly<Tally>): RunsByCheck {
+  const endings = outcomesOfRuns(tally, 'nothing-to-check', 'undecided', 'violated');
+  return summed(endings.filter(({ isUnjudged }) => isUnjudged));
+}
+
+/** The ids of the invariants that every run left untested. */
+export function untestedIn(tally: Readonly<Tally>): string[] {
+  return inEveryRun(tally, unjudgedRuns(tally));
+}
+
+/** The ids of the invariants that some run has judged. */
+export function judgedIn(tally: Readonly<Tally>): string[] {
+  const endings = outcomesOfRuns(tally, 'held', 'nothing-to-check', 'undecided', 'violated');
+  const judged = endings.filter(({ isUnjudged, cause }) => !isUnjudged && cause !== 'on-demand');
+  return Object.keys(summed(judged));
 }
 
 /** The runs in which a named check passed only because the class may decide only once. */
 export function singleDecisionRuns(tally: Readonly<Tally>): number {
   const ofSearch = Object.values(runsByCheck(tally, 'decided', 'single-decision'));
   return (tally['single-decision'] ?? 0) + Math.max(0, ...ofSearch);
+}
+
+/** In how many runs a check had each ending. A count of 0 is absent. */
+export interface CheckCounts {
+  readonly held?: number;
+  readonly violated?: number;
+  readonly nothingToCheck?: number;
+  /** By cause, such as `checker-gave-up`, `event-limit` or `no-quiet-phase`. */
+  readonly undecided?: Readonly<Record<string, number>>;
+  /** The scenario skips it, or its `invariants` leaves this default out. */
+  readonly off?: number;
+}
+
+/** By the ids of the checks, in their alphabetical order. */
+export function checksIn(tally: Readonly<Tally>): Record<string, CheckCounts> {
+  const endings = outcomesOfRuns(tally, 'held', 'violated', 'nothing-to-check', 'undecided', 'off');
+  const checks = new Map<string, CheckCounts>();
+  for (const { invariant, outcome, cause, count } of endings) {
+    const counts = checks.get(invariant) ?? {};
+    if (outcome === 'undecided') {
+      const undecided = { ...counts.undecided, [cause]: (counts.undecided?.[cause] ?? 0) + count };
+      checks.set(invariant, { ...counts, undecided });
+    } else {
+      const field = outcome === 'nothing-to-check' ? 'nothingToCheck' : outcome;
+      checks.set(invariant, { ...counts, [field]: (counts[field] ?? 0) + count });
+    }
+  }
+  return Object.fromEntries([...checks].toSorted(([a], [b]) => (a < b ? -1 : 1)));
 }

@@ -1,20 +1,20 @@
 /** Tells each stall that failed no run, and each check of progress that got no answer. */
-import { CHECK_CUT, countOf, IDLE_LAG, LATER_STALL } from '../engine/index.ts';
+import { CHECK_CUT, IDLE_LAG, LATER_STALL } from '../engine/index.ts';
 import { STALL_EXCUSED, STALLED, type Tally } from '../engine/index.ts';
 import { described, reason, type Reason } from '../reasons/index.ts';
 import { runFeatures } from './features.ts';
-import { outcomesOfRuns, runsByCheck } from './outcomes.ts';
+import { outcomesOfRuns, runsByCheck, untestedIn } from './outcomes.ts';
 
 export function progressWarnings(tally: Readonly<Tally>): Reason[] {
   const told = [...excusedStalls(tally), ...cutChecks(tally)];
   if (tally.searched === undefined) return told;
   const decided = runsByCheck(tally, 'decided');
-  const stalled = (cause: string): [string, number][] =>
+  const stalled = (cause: 'unasked' | 'idle' | 'further-requests'): [string, number][] =>
     Object.entries(runsByCheck(tally, 'stalled', cause));
   const open = Object.entries(runsByCheck(tally, 'open')).flatMap(([invariant, runs]) => {
     const checked = decided[invariant] ?? 0;
     // A check that every run has left open has a reason of its own.
-    const isUntested = countOf(tally, 'open', invariant) === tally.runs;
+    const isUntested = untestedIn(tally).includes(invariant);
     if (runs <= checked || isUntested) return [];
     return [reason('progress-left-open', { invariant, runs, checked }, runFeatures(tally))];
   });
@@ -33,7 +33,7 @@ export function progressWarnings(tally: Readonly<Tally>): Reason[] {
 
 /** Each check is told once, with the fault that has excused it most often. */
 function excusedStalls(tally: Readonly<Tally>): Reason[] {
-  const excused = outcomesOfRuns(tally).filter(({ outcome }) => outcome === 'excused');
+  const excused = outcomesOfRuns(tally, 'excused');
   return Object.entries(runsByCheck(tally, 'excused')).map(([invariant, runs]) => {
     const fault = excused.find((one) => one.invariant === invariant)?.cause ?? '';
     return reason(STALL_EXCUSED, { invariant, runs, fault });

@@ -1,13 +1,11 @@
 /** What a run must show before a check counts as tested. */
 import { endingIn, isEventual, omitsDecisions, runFact } from '../engine/index.ts';
-import type { Invariant, Observation, RunFact, World } from '../engine/index.ts';
+import type { CheckNote, Invariant, Observation, RunFact, World } from '../engine/index.ts';
 import { needsWholePhase } from '../faults/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 import { catalogue, invariants, RAFT_EARLY_WARNINGS } from '../load/registry/index.ts';
 import { isStrict } from '../reasons/index.ts';
 import { isSometimesRule } from './goals.ts';
-import { nothingToCheck } from '../trace/index.ts';
-import { vacuousFacts } from './vacuous.ts';
 
 /** Without `judged` a monitor's deadline is unknown. Less time than this is taken as too little. */
 const LEAST_QUIET_US = 5_000_000;
@@ -34,20 +32,24 @@ function hasEnded(world: World): boolean {
 }
 
 /** What a run of a protocol has left without evidence. */
-export function protocolFacts(scenario: Scenario, world: World): RunFact[] {
+export function protocolNotes(scenario: Scenario, world: World): CheckNote[] {
   const isOwn = !catalogue.protocols.has(scenario.protocol);
   if (!isOwn && !isStrict(scenario.strict) && scenario.invariants === undefined) return [];
   const open = [...world.unjudged, ...lackingPhase(world)];
-  const facts = world.config.invariants.flatMap((invariant): RunFact[] => {
+  const notes = world.config.invariants.flatMap((invariant): CheckNote[] => {
     const { id } = invariant;
     if (!open.includes(id) || isSometimesRule(scenario, id)) return [];
     const isUsers = isOwn && !isBuiltIn(id);
-    if (!isEventual(invariant)) return isUsers ? [runFact('not-exercised', id)] : [];
+    if (!isEventual(invariant)) return isUsers ? [lacks(id, 'subject')] : [];
     const isAsked = isStrict(scenario.strict) || scenario.invariants?.includes(id) === true;
-    return isUsers || isAsked || needsWholePhase(invariant) ? [runFact('no-quiet-phase', id)] : [];
+    return isUsers || isAsked || needsWholePhase(invariant) ? [lacks(id, 'quiet-phase')] : [];
   });
-  for (const id of endingIn(world)) if (!hasEnded(world)) facts.push(runFact('end-unreached', id));
-  return isOwn ? [...facts, ...decisionFacts(world)] : facts;
+  for (const id of endingIn(world)) if (!hasEnded(world)) notes.push(lacks(id, 'end'));
+  return notes;
+}
+
+function lacks(invariant: string, cause: 'subject' | 'quiet-phase' | 'end'): CheckNote {
+  return { invariant, outcome: 'lacks', cause };
 }
 
 /** Many built-in invariants are about a feature or a field that a subject need not have. */
@@ -72,13 +74,9 @@ export function positionFacts(world: World): RunFact[] {
   return highest > 0 ? [runFact('decided-up-to', highest)] : [];
 }
 
-/** What the run had nothing to check for. Of a user's protocol, `decisionFacts` says more. */
-export function idleFacts({ protocol }: Scenario, world: World): RunFact[] {
-  return vacuousFacts(world, catalogue.protocols.has(protocol) ? nothingToCheck(world) : []);
-}
-
 /** Nodes that decide nothing never disagree. Without a log, an election may be all that they do. */
-function decisionFacts(world: World): RunFact[] {
+export function decisionFacts({ protocol }: Scenario, world: World): RunFact[] {
+  if (catalogue.protocols.has(protocol)) return [];
   const seen = observationsIn(world);
   if (seen.some(({ decided, leads, log }) => decided > 0 || (leads && log === null))) {
     return ['has-decision'];

@@ -1,8 +1,9 @@
 /** A Raft that never elects a leader or commits violates nothing, so its test is inconclusive. */
-import { countOf, recordsIn, type Tally } from '../engine/index.ts';
+import { recordsIn, type Tally } from '../engine/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 import { reason, type Reason } from '../reasons/index.ts';
 import { featuresOf } from './features.ts';
+import { untestedIn } from './outcomes.ts';
 
 const NEEDS = ['server', 'leader', 'entry', 'commit'] as const;
 
@@ -23,7 +24,7 @@ export function raftReasons(
   });
   // The shipped Raft has a liveness check of its own, which knows its timeouts.
   const isNamed = protocol !== 'raft' && invariants.includes('raft/liveness');
-  if (isNamed && !isOptional && countOf(tally, 'open', 'raft/liveness') === tally.runs) {
+  if (isNamed && !isOptional && untestedIn(tally).includes('raft/liveness')) {
     found.push(reason('raft-liveness-untested', {}, featuresOf(scenario, tally)));
   }
   return found;

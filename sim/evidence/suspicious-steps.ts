@@ -1,6 +1,7 @@
 /** Steps that look wrong but prove nothing. They may explain a failure, so it shows them too. */
 import { namesIn, recordsIn, type RaftSuspicion, type Tally } from '../engine/index.ts';
 import { isCode, reason, type Reason } from '../reasons/index.ts';
+import { runsByCheck } from './outcomes.ts';
 
 const MOST_EXCEPTIONS = 8;
 
@@ -14,7 +15,7 @@ export function suspiciousSteps(tally: Readonly<Tally>): Reason[] {
   const exceptions = recordsIn(tally, 'unhandled-exception')
     .slice(0, MOST_EXCEPTIONS)
     .map(({ program, exception }) => reason('unhandled-exception', { program, exception }));
-  const runs = tally['voting-rule-broken'];
+  const runs = runsByCheck(tally, 'dropped', 'unasked')['consensus/voting'];
   const votes = runs === undefined ? [] : [reason('voting-rule-broken', { runs })];
   const unstored = tally['counted-not-stored'] ? [reason('counted-not-stored', {})] : [];
   return [...steps, ...votes, ...unstored, ...exceptions];

@@ -4,13 +4,13 @@ import type { RunFact, Tally, WithClassDetails, World } from '../engine/index.ts
 import { recorderOf } from '../history/index.ts';
 import { entryIn, nodeKindOf, requiredId, type WithNodes } from '../scenario/index.ts';
 import { availabilityFacts } from './availability.ts';
-import { classDecisionFacts } from './class-activity.ts';
+import { checkFacts } from './check-facts.ts';
+import { classDecisionFacts, classFacts } from './class-activity.ts';
 import { tallyBacklog } from './backlog.ts';
 import { tallyFaults } from './faults.ts';
 import { lieFacts } from './lies.ts';
 import { outageExitFacts } from './outage-exits.ts';
-import { outcomeFacts } from './outcomes.ts';
-import { idleFacts, positionFacts, protocolFacts } from './protocol-facts.ts';
+import { decisionFacts, positionFacts } from './protocol-facts.ts';
 import { tallyPackages } from './slow-packages.ts';
 
 export function addTally(sum: Tally, part: Readonly<Record<string, number>>): void {
@@ -23,9 +23,7 @@ export function tallyRun(of: WithNodes, world: World, tally: Tally = {}): Tally 
   addFact(tally, 'runs');
   addFact(tally, 'us', world.now);
   if (world.counters.events >= scenario.max_events) addFact(tally, 'cut');
-  const { ignored, refusedBy, hasRefusedLoss } = world.usage;
-  const isBeyondBounds = ignored !== null && !world.adversary?.malformedLie;
-  if (isBeyondBounds) addFact(tally, runFact('beyond-bounds', ignored));
+  const { refusedBy, hasRefusedLoss } = world.usage;
   if (refusedBy !== null) addFact(tally, runFact('bound-refused', refusedBy));
   if (hasRefusedLoss === true) addFact(tally, runFact('bound-refused', 'losses'));
   for (const fact of knownFacts(world)) addFact(tally, fact);
@@ -50,29 +48,20 @@ export function tallyRun(of: WithNodes, world: World, tally: Tally = {}): Tally 
     if (watcher === undefined || watcher.monitor.judged === false)
       addFact(tally, 'requirement-unchecked');
   }
-  for (const [id, untilUs] of Object.entries(world.config.checkedUntil ?? {})) {
-    const isStated =
-      scenario.checked_until?.[id] === untilUs && !scenario.usual_run?.ended_early?.includes(id);
-    if (!isStated) addFact(tally, runFact('ended-early', id));
-  }
-  const onDemand = world.config.invariants.filter((one) => one.isOnDemand).map(({ id }) => id);
-  for (const id of world.unjudged) if (!onDemand.includes(id)) addFact(tally, runFact('open', id));
-  for (const fact of outcomeFacts(scenario, world)) addFact(tally, fact);
   if (nodeKindOf(of).runsPrograms !== true) {
     if (world.clients.length === 0) addFact(tally, 'without-clients');
     for (const fact of availabilityFacts(scenario, world)) addFact(tally, fact);
     for (const fact of positionFacts(world)) addFact(tally, fact);
     for (const fact of classDecisionFacts(world)) addFact(tally, fact);
+    for (const fact of classFacts(world)) addFact(tally, fact);
     tallyPackages(world, tally);
     const { ignoredHook } = world.protocol as WithClassDetails;
     if (ignoredHook !== undefined) addFact(tally, runFact('hook-ignored', ignoredHook));
-    for (const fact of idleFacts(scenario, world)) addFact(tally, fact);
-    for (const fact of protocolFacts(scenario, world)) addFact(tally, fact);
+    for (const fact of decisionFacts(scenario, world)) addFact(tally, fact);
   }
-  for (const { monitor } of world.watchers) {
-    if (monitor.tallied !== undefined)
-      for (const fact of monitor.tallied(world)) addFact(tally, fact as RunFact);
-  }
+  const ofMonitors = world.watchers.flatMap(({ monitor }) => monitor.tallied?.(world) ?? []);
+  for (const fact of ofMonitors) addFact(tally, fact as RunFact);
+  for (const fact of checkFacts(of, world, ofMonitors)) addFact(tally, fact);
   return tally;
 }
 

@@ -1,9 +1,10 @@
 /** A check that the scenario asks for, and that no run judged, makes a test inconclusive. */
-import { countOf, countsOf, isEventual, recordsIn } from '../engine/index.ts';
+import { isEventual, recordsIn } from '../engine/index.ts';
 import type { ServiceLack, Tally } from '../engine/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 import { described, reason, type Reason } from '../reasons/index.ts';
 import { featuresOf } from './features.ts';
+import { runsByCheck, untestedIn } from './outcomes.ts';
 
 /** By what a service check lacked, the most specific first. */
 const CODES = {
@@ -14,12 +15,6 @@ const CODES = {
   request: 'check-no-request',
 } as const satisfies Record<ServiceLack, Reason['code']>;
 
-/** The ids of the invariants that every run left untested. */
-export function untestedIn(tally: Readonly<Tally>): string[] {
-  const open = Object.entries(countsOf(tally, 'open'));
-  return open.filter(([, runs]) => runs === tally.runs).map(([id]) => id);
-}
-
 export function serviceReasons(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   return [...new Set(scenario.checks)].flatMap((name) => {
     const invariant = `service/${name}`;
@@ -28,7 +23,7 @@ export function serviceReasons(scenario: Scenario, tally: Readonly<Tally>): Reas
     const runs = lacks.reduce((sum, { count }) => sum + count, 0);
     if (first === undefined || runs !== tally.runs) return [];
     // A check that ended early has missed the later requests, so what it lacks is not the cause.
-    if (countOf(tally, 'ended-early', invariant) === runs) {
+    if (runsByCheck(tally, 'dropped', 'added-time')[invariant] === runs) {
       const message =
         `no run tested ${invariant}, because that check fails without faults too; ` +
         'fix the failure that the warning shows, or remove the check if the service is right';

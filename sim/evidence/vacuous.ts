@@ -1,37 +1,29 @@
 /** The invariants that hold vacuously: their monitors say that the run gave them no subject. */
-import { countOf, namesIn, runFact } from '../engine/index.ts';
-import type { RunFact, Tally, World } from '../engine/index.ts';
+import type { Tally } from '../engine/index.ts';
 import { catalogue } from '../load/registry/index.ts';
 import { reason, type Reason } from '../reasons/index.ts';
 import { factsOf, promisesOf, type Scenario } from '../scenario/index.ts';
-import { vacuousIn } from '../trace/index.ts';
 import { featuresOf } from './features.ts';
-
-/** `idle` are the invariants of a built-in protocol whose run decided nothing. */
-export function vacuousFacts(world: World, idle: readonly string[]): RunFact[] {
-  return [
-    ...idle.map((id) => runFact('nothing-to-check', id)),
-    ...vacuousIn(world, idle).map((id) => runFact('vacuous', id)),
-  ];
-}
+import { inEveryRun, runsByCheck, unjudgedRuns } from './outcomes.ts';
 
 /** The ids of the invariants that were vacuous in some runs, and untested in all others. */
 export function neverJudgedIn(tally: Readonly<Tally>): string[] {
-  return namesIn(tally, 'vacuous').filter(
-    (id) => countOf(tally, 'vacuous', id) + countOf(tally, 'open', id) === tally.runs,
-  );
+  const unjudged = unjudgedRuns(tally);
+  return Object.entries(runsByCheck(tally, 'nothing-to-check', 'vacuous'))
+    .filter(([id, runs]) => runs + (unjudged[id] ?? 0) === tally.runs)
+    .map(([id]) => id);
 }
 
-/** Histories without a read, and runs without a decision, have older gaps of their own. */
+/** The invariants that had nothing to check in any run. Histories without a read have own gaps. */
 export function vacuousWarnings(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
-  const idle = idleIn(scenario);
-  const invariants = neverJudgedIn(tally)
-    .filter((id) => !idle.includes(id))
-    .filter(
-      (id) => !id.startsWith('history/') && countOf(tally, 'nothing-to-check', id) !== tally.runs,
-    );
-  if (invariants.length === 0) return [];
-  return [reason('holds-vacuously', { invariants }, featuresOf(scenario, tally))];
+  const withoutDecision = inEveryRun(tally, runsByCheck(tally, 'lacks', 'decision'));
+  const told = [...withoutDecision, ...idleIn(scenario)];
+  const others = neverJudgedIn(tally).filter(
+    (id) => !told.includes(id) && !id.startsWith('history/'),
+  );
+  const gap = (code: 'nothing-to-check' | 'holds-vacuously', invariants: string[]): Reason[] =>
+    invariants.length === 0 ? [] : [reason(code, { invariants }, featuresOf(scenario, tally))];
+  return [...gap('nothing-to-check', withoutDecision), ...gap('holds-vacuously', others)];
 }
 
 /** The invariants for which the options provide no subject, unless the scenario names them. */

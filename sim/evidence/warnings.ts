@@ -1,7 +1,7 @@
 /** What a pass did not test, although the test may well be right as it is. */
-import { countOf, countsOf, hasFact, namesIn, NODE_DOWN, recordsIn } from '../engine/index.ts';
+import { countsOf, hasFact, namesIn, NODE_DOWN, recordsIn } from '../engine/index.ts';
 import { CHECK_CUT, ENDED_EARLY, IDLE_LAG, LATER_STALL, STALL_EXCUSED } from '../engine/index.ts';
-import type { NamedFacts, Tally } from '../engine/index.ts';
+import type { Tally } from '../engine/index.ts';
 import { entriesOf, PROGRESS_AFTER_LIES, type FaultName } from '../faults/index.ts';
 import { faultModelOf, USUAL_FAULTS, type Scenario } from '../scenario/index.ts';
 import { fewDecisionsGaps } from './class-activity.ts';
@@ -14,12 +14,15 @@ import { outageExitWarnings } from './outage-exits.ts';
 import { unexplainedErrors } from './excused.ts';
 import { catalogue } from '../load/registry/index.ts';
 import { lieWarnings } from './lies.ts';
-import { nothingToCheckWarnings } from './nothing-to-check.ts';
+import { inEveryRun, runsByCheck, untestedIn } from './outcomes.ts';
 import { progressWarnings } from './progress.ts';
 import { raftReasons } from './raft-inconclusive.ts';
 import { reason, rowOf, type Reason, isStrict } from '../reasons/index.ts';
+import { slipGaps } from './slips.ts';
 import { slowPackageWarnings } from './slow-packages.ts';
 import { suspiciousSteps } from './suspicious-steps.ts';
+import { undecidedWarnings } from './undecided.ts';
+import { unlistedGaps, unlistedIn } from './unlisted.ts';
 import { unmetNeeds, unusedSettings } from './unused-settings.ts';
 import { vacuousWarnings } from './vacuous.ts';
 
@@ -53,8 +56,13 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
     ...unusedSettings(scenario, tally),
     ...unmetNeeds(scenario, tally),
     ...boundsWarnings(scenario, tally),
-    ...namesIn(tally, 'violated-while-down').map((invariant) => reason(NODE_DOWN, { invariant })),
+    ...Object.keys(runsByCheck(tally, 'dropped', 'node-down')).map((invariant) =>
+      reason(NODE_DOWN, { invariant }),
+    ),
+    ...unlistedGaps(scenario, unlistedIn(tally)),
     ...progressWarnings(tally),
+    ...undecidedWarnings(tally),
+    ...slipGaps(tally),
     ...connectionWarnings(scenario, tally),
     ...(runsWithoutSaved > 0 && runsWithoutSaved === tally.runs ? [reason('no-saved', {})] : []),
     ...(tally['orders-differ'] ? [reason('order-unstated', {})] : []),
@@ -80,8 +88,8 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
     ...blindCheckGaps(tally),
     ...slowPackageWarnings(tally),
     ...undecidedRestarts(scenario, tally),
-    ...namesIn(tally, 'ended-early').map((invariant) =>
-      reason('check-ended-early', { invariant, runs: countOf(tally, 'ended-early', invariant) }),
+    ...Object.entries(runsByCheck(tally, 'dropped', 'added-time')).map(([invariant, runs]) =>
+      reason('check-ended-early', { invariant, runs }),
     ),
     ...(scenario.expect === 'standstill'
       ? []
@@ -90,7 +98,7 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
 }
 
 function excusedVotes(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
-  const runs = tally['voting-excused'];
+  const runs = runsByCheck(tally, 'dropped', 'excused')['consensus/voting'];
   if (runs === undefined) return [];
   return [reason('voting-excused', { runs }, featuresOf(scenario, tally))];
 }
@@ -99,7 +107,7 @@ function excusedVotes(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
 function undecidedRestarts(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   const nodes = namesIn(tally, 'restart-pending');
   const isUntested =
-    tally.searched === undefined && countOf(tally, 'open', 'programs/comes-back') === tally.runs;
+    tally.searched === undefined && untestedIn(tally).includes('programs/comes-back');
   if (!isUntested || nodes.length === 0) return [];
   return [reason('restart-undecided', { nodes }, featuresOf(scenario, tally))];
 }
@@ -145,7 +153,7 @@ function connectionWarnings(scenario: Scenario, tally: Readonly<Tally>): Reason[
 function boundsWarnings(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   const { faults, schedule } = scenario;
   const warnings: Reason[] = [];
-  const invariants = namesIn(tally, 'beyond-bounds');
+  const invariants = Object.keys(runsByCheck(tally, 'dropped', 'beyond-bounds'));
   if (invariants.length > 0) {
     warnings.push(reason('violated-beyond-bounds', { invariants }, featuresOf(scenario, tally)));
   }
@@ -189,16 +197,14 @@ function livenessUntested(
 }
 
 function protocolGaps(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
-  const alwaysLacking = (kind: keyof NamedFacts): string[] =>
-    Object.entries(countsOf(tally, kind))
-      .filter(([, runs]) => runs === tally.runs)
-      .map(([id]) => id);
-  const gaps = [...nothingToCheckWarnings(scenario, tally), ...vacuousWarnings(scenario, tally)];
-  const withoutPhase = alwaysLacking('no-quiet-phase');
+  const alwaysLacking = (what: 'quiet-phase' | 'subject' | 'end'): string[] =>
+    inEveryRun(tally, runsByCheck(tally, 'lacks', what));
+  const gaps = vacuousWarnings(scenario, tally);
+  const withoutPhase = alwaysLacking('quiet-phase');
   if (withoutPhase.length > 0) gaps.push(livenessUntested(withoutPhase, scenario, tally));
-  const unexercised = alwaysLacking('not-exercised');
+  const unexercised = alwaysLacking('subject');
   if (unexercised.length > 0) gaps.push(reason('never-exercised', { invariants: unexercised }));
-  const unended = alwaysLacking('end-unreached').filter((id) => !withoutPhase.includes(id));
+  const unended = alwaysLacking('end').filter((id) => !withoutPhase.includes(id));
   if (unended.length > 0 && tally.searched !== undefined) {
     gaps.push(reason('end-unreached', { invariants: unended }));
   }

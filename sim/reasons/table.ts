@@ -1,5 +1,6 @@
 /** The row of every code. The manual lists them. */
 import { blindRows } from './codes/blind.ts';
+import { checkRows } from './codes/checks.ts';
 import { earlierRows } from './codes/earlier.ts';
 import { exhaustiveRows } from './codes/exhaustive.ts';
 import { faultRows } from './codes/faults.ts';
@@ -18,6 +19,7 @@ import type { Row } from './row.ts';
 
 export const ROWS = {
   ...blindRows,
+  ...checkRows,
   ...earlierRows,
   ...exhaustiveRows,
   ...faultRows,

@@ -127,7 +127,8 @@ class ByDeadline extends Eventually implements Monitor {
   override tallied(world: WorldView): RunFact[] {
     const facts = super.tallied(world);
     if (this.judged || hasQuorum(world, runningIn(world))) return facts;
-    return [...facts, runFact('quorum-down', this.evaluator.rule.id)];
+    const invariant = this.evaluator.rule.id;
+    return [...facts, runFact('check-outcome', { invariant, outcome: 'lacks', cause: 'quorum' })];
   }
 
   private failure(world: WorldView, withinUs: number, areAllUp: boolean): Finding | null {

@@ -32,8 +32,8 @@ export const keyUses: Readonly<Record<ScenarioKey, readonly KindOfNodes[]>> = {
   options: PROTOCOLS,
   state_machine: ['built-in'],
   mutants: ['built-in', 'module'],
-  earlier_bugs: ['built-in', 'module'],
   earlier_faults: ALL,
+  earlier_bugs: ['built-in', 'module', 'class'],
   initial: ['built-in', 'module'],
   problem_type: ALL,
 

@@ -79,6 +79,14 @@ export function chosenIds(
   return [...all].filter((id) => !skipped.includes(id));
 }
 
+/** The ids that would be checked without the list `invariants`, and that it switches off. */
+export function unlistedIds(wanted: Wanted, entry: ProtocolEntry, catalogue: Catalogue): string[] {
+  const { invariants: named, ...others } = wanted;
+  if (named === undefined) return [];
+  const chosen = chosenIds(wanted, entry, catalogue);
+  return chosenIds(others, entry, catalogue).filter((id) => !chosen.includes(id));
+}
+
 /** The checks of the clients' history for a scenario that requires no level. */
 function guaranteedIds(wanted: Wanted, entry: ProtocolEntry, promises: Promises): string[] {
   const usual = `history/${entry.consistency}`;

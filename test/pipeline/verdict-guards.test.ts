@@ -2,12 +2,11 @@
 import { readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { runFact } from '../../sim/engine/index.ts';
 import type { Director, Finding, Invariant, Monitor, Observation } from '../../sim/engine/index.ts';
 import { Review, type Manifest } from '../../sim/frontends/campaign/index.ts';
 import { Summary } from '../../sim/frontends/campaign/summary.ts';
 import { plugin, schedules } from '../../sim/frontends/property/index.ts';
-import { protocolFacts } from '../../sim/evidence/protocol-facts.ts';
+import { decisionFacts, protocolNotes } from '../../sim/evidence/protocol-facts.ts';
 import { areEndedByKnown } from '../../sim/evidence/index.ts';
 import { subject } from '../../sim/load/run/index.ts';
 import { spareMonitorsOfAllNodes } from '../../sim/search/progress/bare-quorum.ts';
@@ -89,9 +88,10 @@ test.each([
 test('a quiet time is no evidence of liveness while a fault is still to come', () => {
   const { world } = stage({ invariants: [invariant('eventually')] });
   world.perform(place(world, { at: 60e6 }));
-  expect(protocolFacts(ofUser, world)).not.toContain(runFact('no-quiet-phase', ID));
+  const lack = { invariant: ID, outcome: 'lacks', cause: 'quiet-phase' };
+  expect(protocolNotes(ofUser, world)).not.toContainEqual(lack);
   world.director = { pending: 1 } as Director;
-  expect(protocolFacts(ofUser, world)).toContain(runFact('no-quiet-phase', ID));
+  expect(protocolNotes(ofUser, world)).toContainEqual(lack);
 });
 
 test.each([
@@ -99,7 +99,7 @@ test.each([
   ['no-decision', { firstIndex: 1, lastIndex: 0, termAt: () => 0 }],
 ])('a leader that decides nothing has the mark "%s" with the log %j', (mark, log) => {
   const { world } = stage({}, { observe: () => ({ ...follower, leads: true, log }) });
-  expect(protocolFacts(ofUser, world)).toContain(mark);
+  expect(decisionFacts(ofUser, world)).toContain(mark);
 });
 
 test.each([

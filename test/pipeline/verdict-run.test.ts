@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { countsOf, NotSimulatedError, run, timed, World } from '../../sim/engine/index.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { tallyRun, undecidedIn } from '../../sim/evidence/index.ts';
+import { runsByCheck } from '../../sim/evidence/outcomes.ts';
 import { subjectOf } from '../../sim/load/run/index.ts';
 import {
   runVerdict,
@@ -108,10 +109,11 @@ test('a tally has the outcomes of operations, the bounds, and the known failures
   Object.assign(world.clientsConfig?.history ?? {}, { outcomes });
   const counts = (group: Parameters<typeof countsOf>[1]) =>
     countsOf(tallyRun(prepared, world), group);
+  const beyond = () => runsByCheck(tallyRun(prepared, world), 'dropped', 'beyond-bounds');
   expect(counts('operation')).toEqual({ ok: 3, failed: 2, unknown: 1 });
-  expect({ ...counts('beyond-bounds'), ...counts('bound-refused') }).toEqual({});
+  expect({ ...beyond(), ...counts('bound-refused') }).toEqual({});
   world.usage = { ...world.usage, ignored: 'a', refusedBy: 'crashes' };
-  expect([counts('beyond-bounds'), counts('bound-refused')]).toEqual([{ a: 1 }, { crashes: 1 }]);
+  expect([beyond(), counts('bound-refused')]).toEqual([{ a: 1 }, { crashes: 1 }]);
   const marksOf = (isEarly: boolean, isKnown: boolean): string[] => {
     world.known = { entries: [4], ending: 4, isEarly, spent: [] };
     world.violation = { ...violation, ...(isKnown && { isKnown }) };

@@ -2,6 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
+import { coveredBy } from '../../sim/evidence/index.ts';
 import { inconclusiveReasons } from '../../sim/evidence/inconclusive.ts';
 import { find } from '../../sim/pipeline/index.ts';
 import { openPrograms } from '../../sim/frontends/simulate/simulated.ts';
@@ -213,7 +214,7 @@ slow('a run goes on until a server that drains after SIGTERM is replaced', async
   const { found, tally } = await judgeTimeline(await openPrograms(options, api), [stop]);
   expect(found).toBeNull();
   expect(tally?.['fault kill']).toBe(1);
-  expect(tally?.['open service/recovery']).toBeUndefined();
+  expect(coveredBy(tally ?? {}).checks?.['service/recovery']).toEqual({ held: 1 });
 });
 
 slow('a failure that begins long after its fault is shrunk too', async () => {

@@ -1,9 +1,9 @@
 /** Plays a cell of the table, and reads what a user is told about its check. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { countOf, run, runPrefix, timed, World, type Tally } from '../../sim/engine/index.ts';
+import { run, runPrefix, timed, World, type Tally } from '../../sim/engine/index.ts';
 import { tallyRun } from '../../sim/evidence/index.ts';
-import { runsByCheck } from '../../sim/evidence/outcomes.ts';
+import { runsByCheck, untestedIn } from '../../sim/evidence/outcomes.ts';
 import { progressWarnings } from '../../sim/evidence/progress.ts';
 import { catalogueFor } from '../../sim/load/registry/index.ts';
 import { subjectOf, type Subject } from '../../sim/load/run/subject.ts';
@@ -55,7 +55,7 @@ export function toldBySearch(id: string, subject: Subject, runs: number): string
   const search = searchFor({ subject, seed: SEED, strategy: 'stalls', isPickedStrategy: true });
   const { found, tally = {} } = explore(search, { runs });
   if (found !== null) return `violates ${found.violation.invariant}`;
-  const isOpen = countOf(tally, 'open', id) === runs && !(id in runsByCheck(tally, 'decided'));
+  const isOpen = untestedIn(tally).includes(id) && !(id in runsByCheck(tally, 'decided'));
   return codesIn(tally) || (isOpen ? 'undecided' : 'passes');
 }
 

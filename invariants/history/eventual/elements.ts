@@ -5,6 +5,7 @@ import { label, clientText } from '../explain.ts';
 import { type Model, show, valueKey } from '../model.ts';
 import { DIRTY_READ, DIVERGENCE, INVENTED_VALUE, LOST_WRITE } from '../names/anomaly.ts';
 import type { Finding, Wrong } from './finding.ts';
+import { NO_FINAL_READS } from '../undecided.ts';
 
 type Named = Required<Wrong>;
 
@@ -35,7 +36,7 @@ export function wrongElements(
   const other = history.map(typeOf).find((type) => type !== 'add' && type !== 'read');
   if (other !== undefined) return `the check for convergent sets does not support ${other}`;
   const last = history.findLastIndex((each) => typeOf(each) === 'read' && each.outcome === 'ok');
-  if (last < 0) return 'the history has no read';
+  if (last < 0) return NO_FINAL_READS.read;
   return [
     ...unexpectedElements(history, model),
     ...missingElements(history, model, last, reader, elsewhere),
@@ -52,7 +53,7 @@ export function findUndelivered(history: History, model: Model): Finding {
   const dequeues = history.filter((each) => typeOf(each) === 'dequeue');
   const empty = dequeues.findLast(({ outcome, output }) => outcome === 'ok' && output === null);
   const lost = left.filter(({ by }) => empty !== undefined && endOf(history, by) < empty.invokedAt);
-  if (empty === undefined || lost.length === 0) return 'the run ended before the queue was drained';
+  if (empty === undefined || lost.length === 0) return NO_FINAL_READS.drain;
   if (lost.length <= dequeues.filter(({ outcome }) => outcome === 'info').length) {
     return 'dequeues without a response may have taken the missing elements';
   }

@@ -7,12 +7,13 @@ import { type Whole, plus } from '../models/whole.ts';
 import { DIVERGENCE, LOST_WRITE, SUM_TOO_HIGH, WRONG_TOTAL } from '../names/anomaly.ts';
 import { type Total, findLostMoney } from '../rules/total.ts';
 import type { Finding } from './finding.ts';
+import { NO_FINAL_READS } from '../undecided.ts';
 
 const mostSums = 100_000;
 
 /** A final read must include all acknowledged adds, and may include any unacknowledged ones. */
 export function findWrongSum(history: History, model: Model, quiescentAt?: number): Finding {
-  if (quiescentAt === undefined) return 'the run ended before quiescence';
+  if (quiescentAt === undefined) return NO_FINAL_READS.quiescence;
   const keys = new Set(history.map(({ input }) => (input as CounterInput).key));
   if (keys.size > 1) return 'the history has several counters: check each separately';
   let confirmed = model.initial as Whole;
@@ -28,7 +29,7 @@ export function findWrongSum(history: History, model: Model, quiescentAt?: numbe
     else open = new Set([...open].flatMap((sum) => [sum, plus(sum, asked.by)]));
     if (open.size > mostSums) return `more than ${mostSums} sums are possible`;
   }
-  if (reads.length === 0) return 'no read came after quiescence';
+  if (reads.length === 0) return NO_FINAL_READS.lateRead;
   const sums = new Set<unknown>([...open].map((sum) => plus(sum, confirmed)));
   const wrong = reads.find((index) => !sums.has(item(history, index).output));
   if (wrong === undefined) return null;
@@ -76,7 +77,7 @@ export function findWrongTotal(history: History, model: Model): Finding {
     const asked = item(inputs, operation).accounts?.length ?? accounts.size;
     return asked < accounts.size ? [] : { operation, sum: sumOf(balances) };
   });
-  if (totals.length === 0) return 'no read covers all accounts';
+  if (totals.length === 0) return NO_FINAL_READS.total;
   const [opening, initial] = [inputs[0]?.opening, model.initial as Balances];
   if (opening !== undefined) totals.unshift({ operation: -1, sum: opening * accounts.size });
   else if ([...accounts].every((account) => account in initial)) {

@@ -7,6 +7,7 @@ import {
   initialWarnings,
   unmetNeeds,
   unsoughtShows,
+  unlistedGaps,
   unusedKeyWarnings,
 } from '../../evidence/index.ts';
 import { withKinds } from '../../evidence/index.ts';
@@ -126,6 +127,7 @@ function modelCheckVerdict(result: ExhaustResult, isInterrupted: boolean): Verdi
     ...forgotten.filter((one) => !isGap(one, scenario.strict)),
     ...initialWarnings(scenario),
     ...unusedKeyWarnings(scenario),
+    ...unlistedGaps(scenario, plan.subject.prepare(plan.seed).world.unlisted ?? []),
     ...unmetNeeds(scenario),
     ...unsoughtShows(scenario),
     ...knownStateWarnings(scenario, result.knownEntries),

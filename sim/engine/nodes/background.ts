@@ -5,6 +5,7 @@
  */
 import { EventKind, type PendingEvent } from '../event.ts';
 import type { WriteStop } from './write-stops.ts';
+import type { RunFact } from '../run-facts/tally.ts';
 
 /** In timed order, work takes up to this long. */
 export const LONGEST_WORK_US = 1000;
@@ -20,6 +21,7 @@ export interface WorkEffects {
   /** Like `exit`, under a supervisor. */
   exitAndRestart(afterUs: number): void;
   noteExit(stop: WriteStop): void;
+  noteFact(fact: RunFact): void;
 }
 
 export function isWork({ kind, name }: PendingEvent): boolean {

@@ -60,6 +60,8 @@ export interface WithClassDetails<State = object> {
   hasReacted?(state: State): boolean;
   /** Whether its last message changed what it shows, and `other` would have done just the same. */
   reactsAlike?(state: State, other: object): boolean;
+  /** What the states of the correct nodes show at the end of a run, as facts for its tally. */
+  factsAtEnd?(states: readonly State[]): readonly string[];
   /** About the inputs after the first `steps`. */
   detailsSince?(state: State, steps: number): ClassDetails;
 }

@@ -34,6 +34,7 @@ import { isWork, LONGEST_WORK_US } from './background.ts';
 import type { World } from '../world-interface.ts';
 import { EndlessError } from '../steps.ts';
 import { programWorkOf } from '../work.ts';
+import type { RunFact } from '../run-facts/tally.ts';
 
 export class NodeActions implements Effects<AnyMessage, string> {
   private readonly world: World;
@@ -181,6 +182,10 @@ export class NodeActions implements Effects<AnyMessage, string> {
   noteExit(exit: unknown): void {
     const { eventIndex: event, struck, exits: before = null } = this.world;
     this.world.exits = { node: this.node.index, event, exit, struck, before };
+  }
+
+  noteFact(fact: RunFact): void {
+    this.world.noted = { fact, before: this.world.noted ?? null };
   }
 
   mayGoOnAfter(invariant: string): boolean {

@@ -6,6 +6,8 @@ import type { CheckOutcome } from '../check-outcome.ts';
 
 /** Facts that have only a count. */
 export type PlainKind =
+  /** Journals up to 0.13.0 have these in place of `check-outcome`. */
+  | ('after-malformed-lie' | 'voting-rule-broken' | 'voting-excused')
   /** Every run has it. */
   | 'runs'
   /** Once for each microsecond of virtual time. */
@@ -32,8 +34,6 @@ export type PlainKind =
   | 'lie-verified'
   /** A node of a class with lies has signed something. */
   | 'class-signs'
-  /** An invariant was violated after a lie that lacked a required field. */
-  | 'after-malformed-lie'
   /** A node of a class reacted to spoiled evidence as to the truth. */
   | 'spoiled-accepted'
   /** An operation was pending for most of the run. */
@@ -96,10 +96,10 @@ export type PlainKind =
   | 'class-events'
   /** Nodes show decisions, but no votes that `consensus/voting` can read. */
   | 'votes-unobserved'
-  /** A step broke a rule of `consensus/voting`, which the test has not named. */
-  | 'voting-rule-broken'
-  /** The test has named it, but a fault that no protocol tolerates explains the step. */
-  | 'voting-excused'
+  /** An acceptor voted for null, which as a decision means none. */
+  | 'vote-for-null'
+  /** The nodes of a class have decided at least two different values. */
+  | 'decisions-differ'
   /** A check of progress passed only because the class may be single-decree consensus. */
   | 'single-decision'
   /** A replica reconnected with unsaved edits. */
@@ -115,8 +115,14 @@ export type PlainKind =
   /** The replicas differ in order, and the test does not say whether they may. */
   | 'orders-differ';
 
+/** Journals up to 0.13.0 have these facts about an invariant in place of `check-outcome`. */
+export type FormerCheckKind =
+  | ('open' | 'vacuous' | 'could-fail' | 'left-open' | 'stalled')
+  | ('not-exercised' | 'nothing-to-check' | 'no-quiet-phase' | 'end-unreached' | 'quorum-down')
+  | ('beyond-bounds' | 'violated-while-down' | 'ended-early');
+
 /** Facts about one name, index or text, which no reader takes apart. */
-export interface NamedFacts {
+export interface NamedFacts extends Record<FormerCheckKind, string> {
   /** A fault of this kind was injected. */
   fault: string;
   /** A fault of this kind hit no node. */
@@ -127,9 +133,7 @@ export interface NamedFacts {
   operation: 'ok' | 'failed' | 'unknown';
   /** The highest position that a correct node knew to be decided at the end. */
   'decided-up-to': number;
-  /** This invariant was left untested. */
-  open: string;
-  /** Such an invariant has still checked the rule whose violations have this key. */
+  /** An untested invariant has still checked the rule whose violations have this key. */
   'key-tested': string;
   /** A node of a class evaluated a character of this package's source. */
   'package-evaluated': string;
@@ -169,8 +173,6 @@ export interface NamedFacts {
   'rule-found': string;
   /** This rule read the time. */
   'rule-timed': string;
-  /** This `eventually` rule was left untested, because no quorum ran at the end. */
-  'quorum-down': string;
   /** A rule read this field of a program's list, and not of an instance. */
   'field-of-list': string;
   /** Such a rule failed, which was not reported. */
@@ -201,32 +203,16 @@ export interface NamedFacts {
   'field-in-code': string;
   /** A program observed this field. Those of a class begin with `nodes[].`. */
   'field-observed': string;
-  /** This invariant was violated after the run had left its bounds. */
-  'beyond-bounds': string;
+  /** At its start, a node of a class observed this known field as undefined. */
+  'field-empty': string;
+  /** A node later had a value there. */
+  'field-filled': string;
   /** This bound refused a fault. */
   'bound-refused': string;
-  /** This invariant was violated while a node stayed down. */
-  'violated-while-down': string;
-  /** This invariant had too little time without faults. */
-  'no-quiet-phase': string;
-  /** Journals up to 0.13.0 have this and the next two, in place of `check-outcome`. */
-  'could-fail': string;
-  'left-open': string;
-  stalled: string;
-  /** This invariant was not checked in the time that was added to the run. */
-  'ended-early': string;
-  /** This invariant had nothing to check. */
-  'not-exercised': string;
-  /** This invariant had nothing to check, because no node decided anything. */
-  'nothing-to-check': string;
-  /** This invariant held only because its subject did not occur. It is not also `open`. */
-  vacuous: string;
   /** This Byzantine node behaved like a correct one. */
   'told-no-lie': string;
   /** This many items of `shows` occurred. */
   shown: number;
-  /** The run stopped before `atEnd` of this invariant. */
-  'end-unreached': string;
   /** Clients were hardly served during the entry of `faults` with this index. */
   'outage-unserved': number;
   /** How the service failed in a run without faults. */
@@ -252,6 +238,10 @@ export interface NamedFacts {
 /** Facts with several fields. Each field is a string, a number or a boolean. */
 export interface RecordFacts {
   'check-outcome': CheckOutcome;
+  /** Once for each command that a class got, and once for how `submit` ended, if it did. */
+  command: { type: string; stage: 'submitted' | 'returned' | 'refused' | 'threw'; error: string };
+  /** The nodes of a class have decided one value. `isRepeated`: at several positions. */
+  'only-decision': { hash: number; quote: string; isRepeated: boolean };
   /** The user's code has this handler. `hasRun`: in this run, or an earlier one of its thread. */
   'error-handler': { file: string; line: number; column: number; hasRun: boolean };
   /** The same for a named function of a class. */

@@ -17,6 +17,7 @@ export type TallyKey = TallyName | `${TallyGroup} ${string}`;
 /** The kinds of facts since 0.12.0. Add each new kind here. */
 type NewerKind =
   | 'check-outcome'
+  | ('command' | 'only-decision' | 'field-empty' | 'field-filled')
   | 'fault-effect'
   | 'hook-ignored'
   | 'unconfirmed'
@@ -28,6 +29,7 @@ type NewerFact =
   | 'of-class'
   | `lie-${'delivered' | 'changed' | 'signed' | 'verified'}`
   | ('class-signs' | 'after-malformed-lie' | 'spoiled-accepted')
+  | ('vote-for-null' | 'decisions-differ')
   | `${NewerKind} ${string}`;
 
 /** The type of `RuleModule.unchecked`. */

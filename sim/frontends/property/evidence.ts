@@ -35,8 +35,6 @@ export class Evidence {
   asksForAll = false;
   /** One for each value. */
   readonly uses: Use[] = [];
-  /** The invariants that at least one run exercised. */
-  readonly tested = new Set<string>();
   /** The gaps that the tally does not show, by message. */
   readonly gaps = new Map<string, Reason>();
   /** By the id of a warning, the first run that had it. */
@@ -69,10 +67,6 @@ export class Evidence {
       this.earlyRuns.push({ subject, seed: world.config.seed, timeline });
     tallyRun(this.asJudged(run.subject), world, this.tally);
     for (const id of warningIdsIn(world)) if (!this.warnedIn.has(id)) this.warnedIn.set(id, run);
-    const { unjudged } = world;
-    for (const { id } of world.config.invariants) {
-      if (!unjudged.includes(id)) this.tested.add(id);
-    }
   }
 
   /** It warns at once, because the property may lack the plugin. */

@@ -5,6 +5,7 @@ import {
   addTally,
   coveredBy,
   coveredText,
+  judgedIn,
   missingFieldReason,
   type Tally,
 } from '../../evidence/index.ts';
@@ -127,9 +128,8 @@ function askedButUntested(
   const untested = new Set(group.flatMap(({ asked }) => [...asked]));
   untested.delete(handlersDoNotThrow.id);
   const named = known.flatMap(({ data }) => [data['invariant'], data['invariants']].flat());
-  const open = [...untested].filter(
-    (id) => !named.includes(id) && !group.some(({ tested }) => tested.has(id)),
-  );
+  const judged = judgedIn(tally);
+  const open = [...untested].filter((id) => !named.includes(id) && !judged.includes(id));
   const ofFields = open.flatMap((id) => missingFieldReason(id, tally) ?? []);
   const invariants = open.filter((id) => missingFieldReason(id, tally) === null);
   if (invariants.length === 0) return ofFields;

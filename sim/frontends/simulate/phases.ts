@@ -1,9 +1,9 @@
 /** Turns the phases of a test into keys of its scenario. */
 import { existsSync, readFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
-import { countOf, countsOf, FINAL_CHECK } from '../../engine/index.ts';
+import { countsOf, FINAL_CHECK } from '../../engine/index.ts';
 import { clientFile } from '../../programs/cluster/index.ts';
-import { type Tally } from '../../evidence/index.ts';
+import { unjudgedRuns, type Tally } from '../../evidence/index.ts';
 import { lateServersOf, withReady, type Subject } from '../../load/run/index.ts';
 import { reason, type Reason } from '../../reasons/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
@@ -47,7 +47,7 @@ async function clientPath(client: NonNullable<CheckedOptions['client']>, folder:
 
 /** A note that is always empty may be intended, but not if the client's source lacks its name. */
 export function misspeltNotes({ client }: Scenario, tally: Readonly<Tally>): Reason[] {
-  const checked = (tally.runs ?? 0) - countOf(tally, 'open', FINAL_CHECK);
+  const checked = (tally.runs ?? 0) - (unjudgedRuns(tally)[FINAL_CHECK] ?? 0);
   const empty = Object.entries(countsOf(tally, 'unnoted')).filter(([, runs]) => runs === checked);
   const source = client === undefined || empty.length === 0 ? '' : readFileSync(client, 'utf8');
   return empty

@@ -44,6 +44,12 @@ const CHECK_KEYS = ['workload', 'consistency_requirement', ...RULE_KINDS];
 const USUAL_NODES = 3;
 const MOST_NODES = 1000;
 
+const HIDDEN_OVERFLOW = {
+  until: '0.13.0',
+  bug: 'A stack overflow in `submit` counted as a refusal.',
+  mutant: 'submit-hides-overflow',
+} as const;
+
 /** What the trial start of a class needs. The scenario's own check reports wrong values later. */
 function startIn(scenario: unknown): { readonly nodes: number; readonly options: object } {
   const { cluster_config: cluster, options } = isObject(scenario) ? scenario : {};
@@ -61,11 +67,8 @@ export function classEntry(
   given: Module = {},
 ): ProtocolEntry | string {
   try {
-    const { protocol, exported, fields, invariants, unpromised, searchRequests, voters } = load({
-      name,
-      path,
-      ...startIn(scenario),
-    });
+    const loaded = load({ name, path, ...startIn(scenario) });
+    const { protocol, exported, fields, invariants, unpromised, searchRequests, voters } = loaded;
     const own = wrap(name, protocol, { ...exported, ...given });
     if (typeof own === 'string') return own;
     const kept = invariants.filter(({ id }) => !own.invariants.some((one) => one.id === id));
@@ -80,6 +83,8 @@ export function classEntry(
     }
     const entry: ProtocolEntry = {
       ...own,
+      create: (bugs) => (bugs.includes(HIDDEN_OVERFLOW.mutant) ? loaded.hidingOverflow : protocol),
+      corrections: [HIDDEN_OVERFLOW],
       consistency: 'linearizable',
       invariants: all,
       unpromised,

@@ -38,7 +38,6 @@ function addingIfObserved(entry: ProtocolEntry, safety: readonly Invariant[]): C
   const observationsIn = firstObservations();
   return (given, scenario) => {
     const config = entry.configure?.(given, scenario) ?? given;
-    if (scenario.invariants !== undefined) return config;
     const seen = observationsIn(config, scenario);
     if (seen.length < config.nodes || !seen.every(isRaftObservation)) return config;
     const showsHarm = typeof scenario.expect === 'object' || scenario.mutants.length > 0;
@@ -46,7 +45,11 @@ function addingIfObserved(entry: ProtocolEntry, safety: readonly Invariant[]): C
       ({ id, isEarlyWarning }) =>
         scenario.skip?.includes(id) !== true && !(isEarlyWarning && showsHarm),
     );
-    return { ...config, invariants: [...config.invariants, ...added] };
+    if (scenario.invariants === undefined) {
+      return { ...config, invariants: [...config.invariants, ...added] };
+    }
+    const unlisted = added.filter(({ id }) => !config.invariants.some((one) => one.id === id));
+    return { ...config, unlisted: [...(config.unlisted ?? []), ...unlisted] };
   };
 }
 

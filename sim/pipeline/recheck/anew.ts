@@ -1,7 +1,7 @@
 /** A new search for past failures. After a change of the code, nearby runs prove little. */
-import { countOf, type Violation } from '../../engine/index.ts';
+import type { Violation } from '../../engine/index.ts';
 import { PROGRESS } from '../../faults/index.ts';
-import { areEndedByKnown, type Tally } from '../../evidence/index.ts';
+import { areEndedByKnown, judgedIn, type Tally } from '../../evidence/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { defaultPortfolio, type IsWanted } from '../../search/index.ts';
 import { Activity } from '../../support/io/index.ts';
@@ -118,12 +118,13 @@ function countedSearch(
   }).finally(() => activity.clear());
 }
 
-/** The invariants that some run has tested. A tally does not say that of an on-demand one. */
+/** The invariants that some run has tested, without those that are on demand. */
 export function testedIn(tally: Readonly<Tally>, subject: Subject): string[] {
   if (areEndedByKnown(tally)) return [];
   const { invariants } = subject.prepare('1').world;
+  const judged = judgedIn(tally);
   return invariants
-    .filter(({ id, isOnDemand }) => !isOnDemand && countOf(tally, 'open', id) < (tally.runs ?? 0))
+    .filter(({ id, isOnDemand }) => !isOnDemand && judged.includes(id))
     .map(({ id }) => id);
 }
 

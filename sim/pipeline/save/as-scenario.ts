@@ -46,6 +46,7 @@ import {
 } from '../../trace/index.ts';
 import { begin } from './event-labels.ts';
 import { draftOf, tryChanged, type Subject } from '../../load/run/index.ts';
+import { skippingUnlisted } from '../narrowed.ts';
 import { readyWorld, variantEdits, variantWorld } from '../shrink/variants.ts';
 
 export interface Recording {
@@ -66,7 +67,10 @@ export function recordAsScenario({ failure, shrunk }: ShrunkFailure): Recording 
   const untuned = withoutIdleTuning(subject, run, seed);
   // A schedule can skip time, so an invariant with a deadline may fail before this one.
   const narrow = tryChanged(untuned, setting({ invariants: [violation.invariant] }));
-  return recordAsSchedule(untuned, run, seed) ?? (narrow && recordAsSchedule(narrow, run, seed));
+  return (
+    recordAsSchedule(untuned, run, seed) ??
+    (narrow && recordAsSchedule(skippingUnlisted(narrow), run, seed))
+  );
 }
 
 /** The scenario keeps its `expect`, so it fails until the bug is fixed. */

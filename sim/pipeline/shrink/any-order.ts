@@ -4,6 +4,7 @@
  */
 import { FINAL_CHECK, isEventual } from '../../engine/index.ts';
 import { changed } from '../../load/run/index.ts';
+import { skippingUnlisted } from '../narrowed.ts';
 import { removing, setting } from '../../scenario/index.ts';
 import type { Failure } from '../failure.ts';
 import type { Shrunk } from '../../search/shrink/index.ts';
@@ -31,7 +32,8 @@ export function inAnyOrder(first: {
   const { subject, violation } = failure;
   // The other invariants may depend on time.
   const edits = setting({ slow_nodes: true, invariants: [violation.invariant] });
-  const slow = { ...failure, subject: changed(subject, [...edits, ...removing('skip', 'expect')]) };
+  const narrow = changed(subject, [...edits, ...removing('skip', 'expect')]);
+  const slow = { ...failure, subject: skippingUnlisted(narrow) };
   if (timeline !== undefined || first.shrunk === null) return slow;
   const { steps, variant } = first.shrunk;
   return { ...slow, steps, variant };

@@ -3,6 +3,7 @@ import { isEventual, timed, UnderSearch, World, type FaultAction } from '../../e
 import { familyOf, PROBE_US, PROBES, PROGRESS, type Fault } from '../../faults/index.ts';
 import { isMemberCheck } from '../../faults/index.ts';
 import { tryChanged, type Subject } from '../../load/run/index.ts';
+import { skippingUnlisted } from '../narrowed.ts';
 import { catalogue as builtIn } from '../../load/registry/index.ts';
 import { hasRandomByzantineFaults, nodeKindOf, removing, setting } from '../../scenario/index.ts';
 import type { Edit } from '../../scenario/index.ts';
@@ -75,13 +76,14 @@ function split(found: Failure, subject: Subject): Failure | null {
 function withoutTimeline({ subject, seed, violation: { invariant } }: Failure): Subject | null {
   const { scenario } = subject;
   const isPartitioned = scenario.network_assumptions.partition_probability > 0;
-  return tryChanged(subject, [
+  const narrow = tryChanged(subject, [
     ...withNamedByzantineNodes(scenario),
     ...withoutRandomLies(subject, seed),
     ...removing('faults', 'random_faults', 'expect'),
     ...(isPartitioned ? setting({ partition_probability: 0 }, 'network_assumptions') : []),
     ...setting({ invariants: invariantsOfStall(subject, seed, invariant) }),
   ]);
+  return narrow && skippingUnlisted(narrow);
 }
 
 /**

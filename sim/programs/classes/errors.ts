@@ -13,6 +13,7 @@ const FORMER_UNHANDLED_TIMEOUT = ', and the caller must catch that';
 
 const FRAME = /^ +at (?:(.*) \()?(.+?):(\d+):\d+\)?$/m;
 const SLIP = /^(?:TypeError|ReferenceError|SyntaxError)\b/;
+const OVERFLOW = 'RangeError: Maximum call stack size exceeded';
 const FRAMES_PER_FILE = 2;
 const MOST_FRAMES = 5;
 
@@ -33,6 +34,12 @@ function placeOf({ file, text }: ClassCode, what: string): string {
 /** Whether it is an error of the language, which no library throws to refuse a command. */
 export function isSlip(stack: string): boolean {
   return SLIP.test(stack);
+}
+
+/** Whether an error of `submit` is a bug, and not a way to refuse the command. */
+export function isBugInSubmit({ hidesOverflow }: ClassCode, stack: string): boolean {
+  if (stack.startsWith(OVERFLOW)) return hidesOverflow !== true;
+  return isSlip(stack) || stack.startsWith('AssertionError');
 }
 
 /** For an error that would end the process. The engine makes a violation of a plain `Error`. */

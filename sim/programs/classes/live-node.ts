@@ -3,11 +3,12 @@ import { inspect } from 'node:util';
 import type { ClassDetails, NodeId, Plain, Request, Response } from '../../engine/index.ts';
 import type { Timer, Timers } from '../node/index.ts';
 import type { ClassCode } from './code.ts';
-import { callersNow, CREATE, currentFrames, isSlip, mistake } from './errors.ts';
+import { callersNow, CREATE, currentFrames, isBugInSubmit, mistake } from './errors.ts';
 import { HostPorts, type Owner, type Signer } from './host.ts';
 import { bodyOf, type Envelope } from './messages.ts';
 import { ClassProcess } from './process.ts';
 import { guardThis, resultText, saysFailure, shapeProblem } from './returned.ts';
+import { commandFact, emptyFieldsOf } from './slips.ts';
 import type { Input, Output, Start, Step } from './step.ts';
 import { TICKS, TimerSlots } from './timers.ts';
 import { END_OF_TURN, Turns } from './turns.ts';
@@ -47,6 +48,8 @@ export class LiveNode implements Owner {
   /** Null until the user's function has returned it. */
   node: HostedNode | null = null;
   seen: Fields | null = null;
+  /** The known fields that its first observation has had as undefined. */
+  emptyFields: readonly string[] | null = null;
   /** How many of the step's results it has used. */
   used = 0;
   /** In a replay: the first value that it has sent or written, and that differs from the record. */
@@ -247,11 +250,16 @@ export class LiveNode implements Owner {
       return this.blame(CREATE, 'the scenario sends commands, so it must return submit too');
     }
     const respond = (response: Response): void => this.emit({ kind: 'respond', request, response });
+    const note = (stage: Parameters<typeof commandFact>[1], error?: string): void => {
+      this.outputs.push({ kind: 'fact', fact: commandFact(command.type, stage, error) });
+    };
+    note('submitted');
     let returned: unknown;
     const submit = (): unknown =>
       (returned = node.submit?.(restored(command, this.builtins) as never, { client, sequence }));
     const answer = (result: unknown): void => {
       this.noteSubmission(request, 'returned', resultText(result));
+      note(saysFailure(result) ? 'refused' : 'returned');
       if (!CLIENT.test(client) && request.isInHistory !== true) return;
       if (returned === undefined) return this.blame('submit', NO_ANSWER);
       if (saysFailure(result)) return respond({ type: 'error', code: 'QUORUM_UNREACHABLE' });
@@ -260,11 +268,13 @@ export class LiveNode implements Owner {
     };
     this.attempt(submit, answer, (error) => {
       const text = textOf(error);
-      if (isSlip(text) || text.startsWith('AssertionError')) return this.crash(error);
+      if (isBugInSubmit(this.code, text)) return this.crash(error);
       const firstLine = text.split('\n', 1).join('');
       this.noteSubmission(request, 'threw', firstLine);
       this.print(`submit rejected: ${firstLine}`);
       const isRefused = (error as Error | null)?.name === 'NoEffect';
+      if (isRefused) note('refused');
+      else note('threw', firstLine);
       respond({ type: 'error', code: isRefused ? 'LEADER_NOT_FOUND' : 'QUORUM_UNREACHABLE' });
     });
   }
@@ -289,8 +299,11 @@ export class LiveNode implements Owner {
     try {
       const seen = shown(value, this.seen);
       this.hasChanged ||= seen !== this.seen;
-      if (isFields(seen)) this.seen = seen;
-      else this.blame('observe', `it returned ${inspect(value)}, expected an object`);
+      if (!isFields(seen)) {
+        return this.blame('observe', `it returned ${inspect(value)}, expected an object`);
+      }
+      this.seen = seen;
+      this.emptyFields ??= emptyFieldsOf(value as object, seen);
     } catch (error) {
       this.blameObserve(error);
     }

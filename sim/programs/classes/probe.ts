@@ -19,6 +19,8 @@ export const idleSigner: Signer = { sign: () => ({ signer: 'n1', tag: 0 }), veri
 
 export interface Probed {
   readonly seen: Fields;
+  /** The known fields that are undefined at the start. */
+  readonly emptyFields: readonly string[];
   readonly takesCommands: boolean;
   readonly deduplicates: boolean;
   /** The files that a node has evaluated for its start, without those of shared packages. */
@@ -69,7 +71,15 @@ function probeOne(code: ClassCode, start: Start): Probed {
       const takesCommands = node.submit !== undefined;
       const deduplicates = node.deduplicates === true;
       const { files, ignoredHook } = process.instance.own;
-      return { seen, takesCommands, deduplicates, files: [...files.keys()], ignoredHook };
+      const emptyFields = inputs.live?.emptyFields ?? [];
+      return {
+        seen,
+        emptyFields,
+        takesCommands,
+        deduplicates,
+        files: [...files.keys()],
+        ignoredHook,
+      };
     }
     const armed = inputs.isWriting ? [] : [...timers.values()].filter(({ at }) => at !== null);
     const [next] = armed.toSorted((a, b) => Number(a.at) - Number(b.at));

@@ -1,6 +1,6 @@
 /** Makes a protocol of the user's function. Each event is one step of a node. */
 import type { ServerObservation } from '../../../invariants/index.ts';
-import { finish, mix, mixString } from '../../engine/index.ts';
+import { finish, mix, mixString, runFact } from '../../engine/index.ts';
 import type { Effects, Plain, Protocol, WithWork, WorkEffects } from '../../engine/index.ts';
 import type { WithClassDetails } from '../../engine/index.ts';
 import { cautiousClient } from './client.ts';
@@ -14,6 +14,7 @@ import { describeEnvelope, describeFields, type Envelope } from './messages.ts';
 import { blankLike, observationOf, shapeOf } from './observation.ts';
 import type { Probed } from './probe.ts';
 import { hasReacted, reactsAlike } from './reaction.ts';
+import { decisionFacts } from './slips.ts';
 import type { Input, Output, Start } from './step.ts';
 import { takeInput, takeSteps } from './supervise.ts';
 import { TICKS } from './timers.ts';
@@ -78,6 +79,10 @@ export function classProtocol(code: ClassCode, probed: Probed): ClassProtocol {
     inputs.synced.afterStep(input, outputs, observation);
     if (observation === null) return;
     inputs.observation = observation;
+    for (const name of probed.emptyFields) {
+      const isNew = name in seen && (before === blank || !(name in before));
+      if (isNew) effects.noteFact?.(runFact('field-filled', name));
+    }
     for (const name of Object.keys(before)) if (!(name in seen)) delete state[name];
     Object.assign(state, seen);
   }
@@ -128,6 +133,13 @@ export function classProtocol(code: ClassCode, probed: Probed): ClassProtocol {
     ignoredHook: probed.ignoredHook,
     isRoutineTimer: ({ $inputs }, name, key) =>
       name === TICKS || $inputs.routineTimers.some((one) => one.name === name && one.key === key),
+    factsAtEnd: (states) => [
+      ...probed.emptyFields.map((name) => runFact('field-empty', name)),
+      ...decisionFacts(
+        states.map(({ $inputs }) => $inputs.last?.seen ?? blank),
+        probed.seen['decisions'],
+      ),
+    ],
     hasReacted: ({ $inputs }) => hasReacted($inputs),
     reactsAlike: ({ $inputs }, other) => reactsAlike($inputs, other as Envelope),
     detailsSince: ({ $inputs }, steps) => detailsSince($inputs, steps),
@@ -143,6 +155,8 @@ function perform(output: Output, state: ClassState, effects: Actions, steady: nu
       return effects.respond(output.request, output.response);
     case 'print':
       return effects.log({ event: 'printed', context: { text: output.text } });
+    case 'fact':
+      return effects.noteFact?.(output.fact);
     case 'write':
       state.$disk = output.value;
       effects.persist(output);

@@ -6,7 +6,7 @@ import { idleSigner } from './probe.ts';
 import { takeInput } from './supervise.ts';
 
 export function hasReacted({ last, outputs }: Inputs): boolean {
-  const hasActed = outputs.some(({ kind }) => kind !== 'print' && kind !== 'work');
+  const hasActed = outputs.some(({ kind }) => !['print', 'fact', 'work'].includes(kind));
   return hasActed || last?.seen !== last?.before?.seen;
 }
 

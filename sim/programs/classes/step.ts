@@ -7,6 +7,7 @@ import type {
   Request,
   RequestId,
   Response,
+  RunFact,
 } from '../../engine/index.ts';
 import type { Envelope } from './messages.ts';
 import type { TimerChange } from './timers.ts';
@@ -37,6 +38,7 @@ export type Output =
   | { readonly kind: 'send'; readonly to: NodeId; readonly envelope: Envelope }
   | { readonly kind: 'write'; readonly value: Plain; readonly barrier: boolean }
   | { readonly kind: 'respond'; readonly request: RequestId; readonly response: Response }
+  | { readonly kind: 'fact'; readonly fact: RunFact }
   | { readonly kind: 'print'; readonly text: string };
 
 export interface Step {

@@ -12,7 +12,7 @@ import { bodyText } from './format.ts';
 import type { NodeState } from './protocol.ts';
 import { nodeOf } from './topology.ts';
 import { WellFormed } from './well-formed.ts';
-import { isAnomaly } from './workloads/checked.ts';
+import { checkerFacts, isAnomaly } from './workloads/checked.ts';
 import { workloads } from './workloads/index.ts';
 import type { Body, Verdict } from './workloads/workload.ts';
 
@@ -119,7 +119,8 @@ class HistoryMonitor implements Monitor {
       whyNotReady(world) ??
       whyNoSuccess(history, this.config) ??
       this.whyUndecided?.replace(/^/, 'no verdict: ');
-    if (why !== undefined) return [runFact('inconclusive', why)];
+    const ofChecker = checkerFacts(`maelstrom/${this.config.workload}`, this.whyUndecided);
+    if (why !== undefined) return [runFact('inconclusive', why), ...ofChecker];
     const reads = history
       .filter(
         ({ input, output }) => READS.has(input.type) && output && (output as Body).type !== 'error',

@@ -24,7 +24,7 @@ import { hostNames } from '../schema/programs.ts';
 import type { Scenario } from '../schema/scenario.ts';
 import { ppm } from '../../support/values/index.ts';
 import { initialOf } from './initial.ts';
-import { chosenIds, knownInvariants } from '../requirements.ts';
+import { chosenIds, knownInvariants, unlistedIds } from '../requirements.ts';
 import { parseStep, type ScriptStep } from '../schema/script-grammar.ts';
 import { directorOfSchedule, stallExcuseOf } from './schedule-director.ts';
 import { scriptSteps } from './script.ts';
@@ -234,7 +234,7 @@ function invariantsOf(
   scenario: Scenario,
   entry: ProtocolEntry,
   catalogue: Catalogue,
-): Pick<WorldConfig, 'invariants' | 'skipped'> {
+): Pick<WorldConfig, 'invariants' | 'skipped' | 'unlisted'> {
   const chosen = chosenIds(scenario, entry, catalogue);
   const named = namedIn(scenario);
   const known = knownInvariants(entry, catalogue);
@@ -246,7 +246,9 @@ function invariantsOf(
   const isShared = ({ together }: Invariant): boolean =>
     together !== undefined && invariants.some((one) => one.together === together);
   const leftOut = known.filter((one) => !chosen.includes(one.id) && isShared(one));
-  return { invariants, skipped: [...(scenario.skip ?? []), ...leftOut.map(({ id }) => id)] };
+  const skipped = [...(scenario.skip ?? []), ...leftOut.map(({ id }) => id)];
+  const off = unlistedIds(scenario, entry, catalogue);
+  return { invariants, skipped, unlisted: known.filter(({ id }) => off.includes(id)) };
 }
 
 /** The faults that the steps of a valid schedule inject. */

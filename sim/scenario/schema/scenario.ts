@@ -227,7 +227,10 @@ export const scenarioSchema = z
       .array(z.string())
       .min(1)
       .optional()
-      .describe('The ids of the invariants to check. Default: all that the protocol guarantees.'),
+      .describe(
+        'The ids of the invariants to check, in place of the default: all that the protocol ' +
+          'guarantees. A list of only such checks as `consensus/voting` adds to the default.',
+      ),
     skip: z
       .array(z.string())
       .optional()

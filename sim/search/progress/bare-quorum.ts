@@ -2,7 +2,8 @@
  * A liveness invariant fails a test while a search keeps nodes down only if it has
  * `needsOnlyQuorum: true`. If it does not state that field, such a violation is a warning.
  */
-import { isEventual, NODE_DOWN, runFact, warningsOfMonitor } from '../../engine/index.ts';
+import { isEventual, NODE_DOWN, noteAbandoned, runFact } from '../../engine/index.ts';
+import { warningsOfMonitor } from '../../engine/index.ts';
 import type { Finding, Invariant, Monitor, RunFact, Warning } from '../../engine/index.ts';
 import type { Watcher, World, WorldConfig, WorldView } from '../../engine/index.ts';
 
@@ -105,7 +106,9 @@ class Spared implements Monitor {
   tallied(): RunFact[] {
     return this.setting.warned
       .filter((invariant) => this.warnings.some(({ id }) => id === `${NODE_DOWN}: ${invariant}`))
-      .map((invariant) => runFact('violated-while-down', invariant));
+      .map((invariant) =>
+        runFact('check-outcome', { invariant, outcome: 'dropped', cause: 'node-down' }),
+      );
   }
 
   fork(): Monitor {
@@ -120,8 +123,9 @@ class Spared implements Monitor {
     let finding: Finding | null;
     try {
       finding = call(this.monitor) ?? null;
-    } catch {
+    } catch (error) {
       // A monitor that expects all nodes may read the state of one that is down.
+      noteAbandoned(world as World, 'bare-quorum', error, this.setting.warned[0]);
       this.monitor = null;
       return null;
     }
@@ -130,7 +134,11 @@ class Spared implements Monitor {
     const { ids, warned, stopsAt } = this.setting;
     const invariant = ids.find((id) => id === finding.invariant) ?? ids[0] ?? '';
     const isDown = world.nodes.some(({ status }) => status === 'down');
-    if (!isDown || !warned.includes(invariant)) return null;
+    if (!warned.includes(invariant)) return null;
+    if (!isDown) {
+      noteAbandoned(world as World, 'bare-quorum', finding.message, invariant);
+      return null;
+    }
     const id = `${NODE_DOWN}: ${invariant}`;
     // The run of this warning ends with the invariant's own violation, which a replay shows too.
     if (stopsAt === id || stopsAt === NODE_DOWN) return finding;

@@ -8,9 +8,9 @@
  * requests go to a copy, so they disturb neither a history nor a test that has not asked for them.
  */
 import { adoptOutcomes, aside, handlersDoNotThrow, isEventual } from '../../engine/index.ts';
-import { LATER_STALL, NotSimulatedError } from '../../engine/index.ts';
+import { LATER_STALL, noteAbandoned, NotSimulatedError } from '../../engine/index.ts';
 import { noteOutcome, STALLED, stopsAt, timed, unlessKnown } from '../../engine/index.ts';
-import type { CheckOutcome, Invariant, Violation, Watcher, World } from '../../engine/index.ts';
+import type { CheckNote, Invariant, Violation, Watcher, World } from '../../engine/index.ts';
 import { everyMemberDecides, IDLE_PROGRESS, isMemberCheck } from '../../faults/index.ts';
 import { LOG_STAYS_BEHIND, MEMBER_PROGRESS, namesMemberProgress } from '../../faults/index.ts';
 import { hasLog, PROGRESS } from '../../faults/index.ts';
@@ -75,7 +75,7 @@ function withPhase(played: Played, plan: Plan, watch?: Watch): [Played, boolean]
 
 /**
  * The same phase with only a quorum running. It is made besides that with all nodes, so a protocol
- * that needs them all loses no evidence. Null if it cannot be simulated.
+ * that needs them all loses no evidence. If it cannot be simulated, `ended` notes that.
  */
 function twinOf(ended: World, plan: Plan): { world: World; plan: Plan } | null {
   const world = ended.fork(timed);
@@ -86,8 +86,9 @@ function twinOf(ended: World, plan: Plan): { world: World; plan: Plan } | null {
     if (world.violation === null) world.finish();
     return { world, plan };
   } catch (error) {
-    if (error instanceof NotSimulatedError) return null;
-    throw error;
+    if (!(error instanceof NotSimulatedError)) throw error;
+    noteAbandoned(ended, 'bare-quorum', error);
+    return null;
   }
 }
 
@@ -95,7 +96,7 @@ function twinOf(ended: World, plan: Plan): { world: World; plan: Plan } | null {
 interface Asked {
   readonly world: World;
   /** The checks of a class that had an answer before any further request. */
-  readonly outcomes: readonly CheckOutcome[];
+  readonly outcomes: readonly CheckNote[];
   /** Whether the check had passed, and its further requests had begun. */
   readonly isFurther: boolean;
 }
@@ -186,11 +187,11 @@ function memberChecksOf({ config }: World): Invariant[] {
   return named.length > 0 ? named : [everyMemberDecides];
 }
 
-function memberOutcomesIn(world: World): CheckOutcome[] {
+function memberOutcomesIn(world: World): CheckNote[] {
   const { watchers, unjudged } = world;
   return watchers
     .filter(({ id }) => isMemberCheck(id) && world.excused?.includes(id) !== true)
-    .map(({ id: invariant, monitor }): CheckOutcome => {
+    .map(({ id: invariant, monitor }): CheckNote => {
       if (unjudged.includes(invariant)) return { invariant, outcome: 'open' };
       const isSingle = monitor.tallied?.(world).includes('single-decision') === true;
       return { invariant, outcome: 'decided', ...(isSingle && { cause: 'single-decision' }) };
@@ -235,9 +236,11 @@ export function keepOutcomes(
     .filter((id) => !isMemberCheck(id) && id !== IDLE_PROGRESS && !copy.unjudged.includes(id))
     .filter((id) => copy.violation === null && copy.watchers.some((one) => one.id === id))
     .filter((id) => world.config.invariants.some((one) => one.id === id && isEventual(one)))
-    .map((invariant): CheckOutcome => ({ invariant, outcome: 'decided' }));
+    .map((invariant): CheckNote => ({ invariant, outcome: 'decided' }));
   for (const outcome of [...outcomes, ...seen]) noteOutcome(world, outcome);
   adoptOutcomes(world, copy);
+  // The copy has begun with the run's own facts.
+  world.noted = copy.noted;
   const { invariant } = unlessKnown(copy.violation) ?? {};
   if (invariant !== undefined && (isFurther || isMemberCheck(invariant))) {
     noteOutcome(world, {

@@ -1,6 +1,12 @@
 /** The one judge of the time that Schism adds to a run, at every entry point. */
 import { endOf, failureKey, FINAL_CHECK, ModuleError, namesIn } from '../../engine/index.ts';
-import { ENDED_EARLY, NotSimulatedError, tallyOf } from '../../engine/index.ts';
+import {
+  ENDED_EARLY,
+  noteAbandoned,
+  noteOutcome,
+  NotSimulatedError,
+  tallyOf,
+} from '../../engine/index.ts';
 import type { Monitor, World } from '../../engine/index.ts';
 import { runsOfErrors } from '../search-strategy.ts';
 import { lengthen, statesWaits, waitsIn, withWholePhase } from './lengthen.ts';
@@ -86,9 +92,23 @@ export function* judgeAddedTime(
 /** The test has not asked for a long run, so a limit that only such a run meets is no verdict. */
 export function* unlessLimited(player: Repeater, playing: Playing, usual: Run): Playing {
   const long = yield* outcomeOf(playing);
-  if (!(long instanceof Error)) return long;
+  if (!(long instanceof Error)) return withAbandonedOf(usual.world, long);
   if (long instanceof ModuleError && (yield* judgeAddedTime(player, long)) === 'counts') throw long;
-  return yield* usual.again();
+  noteAbandoned(usual.world, 'long-run', long, accuserIn(long));
+  return withAbandonedOf(usual.world, yield* usual.again());
+}
+
+/** A run that takes the place of another still tells the phases that were given up after that. */
+function withAbandonedOf(earlier: World, run: Run): Run {
+  const notes = earlier.outcomes?.filter(({ outcome }) => outcome === 'abandoned') ?? [];
+  if (notes.length === 0) return run;
+  for (const note of notes) noteOutcome(run.world, note);
+  return {
+    ...run,
+    *again(watch) {
+      return withAbandonedOf(earlier, yield* run.again(watch));
+    },
+  };
 }
 
 /** False for a crash, and in the run that is to show why this check has ended early. */

@@ -117,13 +117,14 @@ slow.each([
 });
 
 const DOWN = 'passed (violated-while-node-down)';
+const THREW = 'passed (added-phase-abandoned)';
 
 slow.each([
   ['a quorum', ofEveryNode, {}, DOWN],
   ['synchrony', { ...ofEveryNode, protocol: 'assumesSynchrony: true,' }, {}, DOWN],
   ['an invariant of a quorum beside it', { ...ofEveryNode, other: OF_QUORUM }, {}, DOWN],
   ['a monitor that holds then', { seen: ofEveryNode.seen }, {}, 'passed'],
-  ['a monitor that throws then', { ...ofEveryNode, late: '!one.state.isReady' }, {}, 'passed'],
+  ['a monitor that throws then', { ...ofEveryNode, late: '!one.state.isReady' }, {}, THREW],
   ['no quorum', { late: ofEveryNode.late }, {}, 'passed'],
   [
     'a quorum of all',
@@ -136,11 +137,11 @@ slow.each([
   const scenario = { protocol: moduleWith(parts), ...cluster, strict: true, ...more };
   const verdict = await verdictIn(folder, scenario, RUNS);
   expect(brief(verdict)).toBe(said);
+  if (said !== DOWN) return;
   for (const { data } of verdict.warnings ?? []) {
     const { out } = await cli(['replay', String(data['trace']), '--allow-outside']);
     expect(out).toMatch(/ready\/in-time violated .*a node is not ready/);
   }
-  if (said !== DOWN) return;
   const wrong = await verdictIn(folder, { ...scenario, options: { stalls: true } }, RUNS);
   expect(brief(wrong)).toBe('failed ready/in-time');
 });

@@ -71,6 +71,7 @@ slow.each(['eventual', 'monotonic-reads'])('a protocol under history/%s', async 
     cluster_config: { nodes: 1 },
     workload: { clients: 2, operations: 'register' },
     invariants: [`history/${level}`],
+    skip: level === 'eventual' ? [] : ['history/eventual'],
     allowed_faults: [],
   };
   const verdict = async (keeps: boolean, strict: boolean): Promise<string> =>

@@ -1,6 +1,7 @@
 /** The table of advice, with one row for each code. `row.ts` explains a row. */
 import type { Code } from '../../../sim/reasons/index.ts';
 import { ofBlindChecks } from './blind.ts';
+import { ofChecks } from './checks.ts';
 import { ofFaults } from './faults.ts';
 import { ofHits } from './hits.ts';
 import { ofPrograms } from './programs.ts';
@@ -12,6 +13,7 @@ import { ofWorkloads } from './workloads.ts';
 
 export const advice: Advice = {
   ...ofBlindChecks,
+  ...ofChecks,
   ...ofFaults,
   ...ofHits,
   ...ofPrograms,

@@ -1,6 +1,7 @@
 /** The examples that need only Node. */
 import type { Examples } from '../example.ts';
 import { ofBlindChecks } from './blind.ts';
+import { ofChecks } from './checks.ts';
 import { ofEntryPoints } from './entry-points.ts';
 import { ofHits } from './hits.ts';
 import { ofModules } from './modules.ts';
@@ -13,6 +14,7 @@ export const examples: Examples = {
   ...ofScenarios,
   ...ofHits,
   ...ofModules,
+  ...ofChecks,
   ...ofPrograms,
   ...ofRaft,
   ...ofRules,

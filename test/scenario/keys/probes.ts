@@ -44,11 +44,17 @@ export function probesFor(kind: KindOfNodes): Readonly<Record<ScenarioKey, Probe
     protocol: { value: 'multi-paxos' },
     options: { value: kind === 'built-in' || kind === 'compiled' ? options[kind] : { extra: 7 } },
     state_machine: { value: './machine.mjs', given: withWorkload },
-    earlier_bugs: { value: [kind === 'built-in' ? 'fixed-timeout' : 'late'] },
     earlier_faults: {
       value: true,
       given: { faults: [...crash.faults, { ...crash.faults[0], at: '120ms' }] },
     },
+    earlier_bugs:
+      kind === 'class'
+        ? {
+            value: ['submit-hides-overflow'],
+            given: { options: { overflows: true }, workload: { clients: 1 } },
+          }
+        : { value: [kind === 'built-in' ? 'fixed-timeout' : 'late'] },
     mutants: { value: [kind === 'built-in' ? 'fixed-timeout' : 'late'] },
     initial: { value: { n1: [1, 2] } },
     problem_type: { value: 'transaction', given: { cluster_config: { failure_tolerance: 1 } } },

@@ -14,6 +14,7 @@ import type {
   Plain,
   WorldView,
 } from '../../../engine/index.ts';
+import { undecidedFacts } from '../../../../invariants/history/index.ts';
 import { withoutValues } from '../../../engine/index.ts';
 import { dated, historyOf, recorderOf, type History } from '../../../history/index.ts';
 import { commandText } from './invariants.ts';
@@ -34,7 +35,10 @@ export function historyInvariantsOf(
   const model = modelOf(specification);
   return shipped.flatMap((invariant) => {
     const check = checkers[invariant.id as keyof typeof checkers] as Check | undefined;
-    return check ? [{ ...invariant, create: () => new HistoryMonitor(check, model, machine) }] : [];
+    if (check === undefined) return [];
+    return [
+      { ...invariant, create: () => new HistoryMonitor(invariant.id, check, model, machine) },
+    ];
   });
 }
 
@@ -78,16 +82,19 @@ const COUNTEREXAMPLE_STEPS = 1000;
 
 class HistoryMonitor implements Monitor {
   judged = false;
+  private readonly id: string;
   private readonly check: Check;
   private readonly model: Model;
   private readonly machine: OwnMachine;
   private answers = 0;
+  private exhausted: string | undefined;
   /**
    * A nondeterministic `apply` cannot serve as a model. `state-machine/deterministic` reports it.
    */
   private isErratic = false;
 
-  constructor(check: Check, model: Model, machine: OwnMachine) {
+  constructor(id: string, check: Check, model: Model, machine: OwnMachine) {
+    this.id = id;
     this.check = check;
     this.model = model;
     this.machine = machine;
@@ -113,6 +120,7 @@ class HistoryMonitor implements Monitor {
     const history = historyOf(world);
     const result = this.isErratic || history.length === 0 ? null : this.checkHistory(history);
     this.judged = result !== null && result.verdict !== 'unknown';
+    this.exhausted = result?.exhausted;
     if (result?.verdict !== 'invalid') return null;
     const { model } = this;
     const anomaly = anomalyOf(result, {
@@ -150,7 +158,11 @@ class HistoryMonitor implements Monitor {
     return this.check(history, model, { mayContinue });
   }
 
+  tallied(): readonly string[] {
+    return undecidedFacts(this.id, this.exhausted);
+  }
+
   fork(): HistoryMonitor {
-    return Object.assign(new HistoryMonitor(this.check, this.model, this.machine), this);
+    return Object.assign(new HistoryMonitor(this.id, this.check, this.model, this.machine), this);
   }
 }

@@ -6,7 +6,7 @@ import { dated, type ClientHistory } from '../../../history/index.ts';
 import { formatDuration } from '../../../support/values/index.ts';
 import { isCalm, namingHalfOpen, recoveryUs, sparing } from '../../cluster/index.ts';
 import { bodyText } from '../format.ts';
-import { isAnomaly } from '../workloads/checked.ts';
+import { checkerFacts, isAnomaly } from '../workloads/checked.ts';
 import type { Anomaly, Body } from '../workloads/workload.ts';
 import { resumeWorkload, UNUSED_KEY, WorkloadDriver } from './driver.ts';
 import { mayHaveLeft } from './excuses.ts';
@@ -50,6 +50,7 @@ class HistoryCheck implements Monitor {
   judged = false;
   private checkAt = 1;
   private hasSeenEnd = false;
+  private ofChecker: readonly RunFact[] = [];
   private whyUndecided: string | null = 'the run ended before its final reads';
 
   afterEvent(world: World): Finding | null {
@@ -71,6 +72,10 @@ class HistoryCheck implements Monitor {
     const final = convergenceOf(world, driver, withOthers);
     this.whyUndecided = [final, order].find((one) => typeof one === 'string') ?? null;
     this.judged = this.whyUndecided === null;
+    this.ofChecker = [final, order]
+      .filter((one) => typeof one === 'string')
+      .flatMap((why) => checkerFacts(`workload/${driver.test.config.kind}`, why))
+      .slice(0, 1);
     const findings = [order, final].filter((one) => one !== null && typeof one !== 'string');
     // The final reads may prove what a wrong read has only suggested.
     if (findings[0]?.anomaly?.mayBe.includes(findings[1]?.key ?? '')) findings.reverse();
@@ -84,7 +89,7 @@ class HistoryCheck implements Monitor {
     const verdict: RunFact = this.judged
       ? 'conclusive'
       : runFact('inconclusive', String(this.whyUndecided));
-    const facts = [verdict, ...outcomeFacts(driver)];
+    const facts = [verdict, ...this.ofChecker, ...outcomeFacts(driver)];
     if (driver.phase === 'final reads' && world.now > driver.finalUs + SUSPECT_US) {
       facts.push(
         runFact('reads-unfinished', 'a run reached its limit of events; lower recovery_time'),

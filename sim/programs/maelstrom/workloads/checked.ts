@@ -1,6 +1,7 @@
 /** Converts histories of messages to the input of the history checkers. */
 import { z } from 'zod';
-import { anomalyOf, type Question } from '../../../../invariants/history/index.ts';
+import { anomalyOf, undecidedFacts, type Question } from '../../../../invariants/history/index.ts';
+import type { RunFact } from '../../../engine/index.ts';
 import type { ClientHistory, History } from '../../../history/index.ts';
 import type { Anomaly, Body, Verdict } from './workload.ts';
 
@@ -25,11 +26,19 @@ export function translated(
   });
 }
 
+const UNDECIDED = 'the checker could not decide: ';
+
 export function verdictOf(question: Question): Verdict {
   const result = question.judge(question.history);
   if (result.verdict === 'valid') return null;
-  if (result.verdict === 'unknown') return `the checker could not decide: ${result.exhausted}`;
+  if (result.verdict === 'unknown') return `${UNDECIDED}${result.exhausted}`;
   return anomalyOf(result, question);
+}
+
+/** The facts of a verdict that a checker has left undecided. Other verdicts have none. */
+export function checkerFacts(invariant: string, verdict: Verdict): RunFact[] {
+  if (typeof verdict !== 'string' || !verdict.startsWith(UNDECIDED)) return [];
+  return undecidedFacts(invariant, verdict.slice(UNDECIDED.length));
 }
 
 export function isAnomaly(verdict: Verdict): verdict is Anomaly {

@@ -1,0 +1,54 @@
+/** The gap of a list `invariants` that switches defaults off without saying so. */
+import type { Invariant, Tally } from '../engine/index.ts';
+import { catalogue } from '../load/registry/index.ts';
+import { described, type Reason } from '../reasons/index.ts';
+import type { Scenario } from '../scenario/index.ts';
+import { outcomesOfRuns } from './outcomes.ts';
+
+type Unlisted = Pick<Invariant, 'id' | 'isOnDemand'>;
+
+/** The defaults that the list has switched off in the runs. */
+export function unlistedIn(tally: Readonly<Tally>): Unlisted[] {
+  return outcomesOfRuns(tally, 'off')
+    .filter(({ cause }) => cause === 'unlisted')
+    .map(({ invariant, isOnDemand = false }) => ({ id: invariant, isOnDemand }));
+}
+
+/**
+ * To name an invariant that is on demand is to require the reports that it waits for. So the lines
+ * of the remedy skip those, and a test that takes them over gets no new reason.
+ */
+export function unlistedGaps(scenario: Scenario, unlisted: readonly Unlisted[]): Reason[] {
+  if (unlisted.length === 0 || !hasUsersCode(scenario)) return [];
+  const { invariants: named = [], skip = [] } = scenario;
+  const needed = unlisted.filter((one) => !one.isOnDemand).map(({ id }) => id);
+  const optional = unlisted.filter((one) => one.isOnDemand).map(({ id }) => id);
+  const lines = [
+    ...(needed.length === 0 ? [] : [lineOf('invariants', [...named, ...needed])]),
+    ...(optional.length === 0 ? [] : [lineOf('skip', [...skip, ...optional])]),
+  ];
+  const moves = [
+    ...(needed.length === 0 ? [] : ['move to `skip` what you do not want checked']),
+    ...(optional.length === 0 ? [] : ['move to `invariants` what your code reports enough for']),
+  ];
+  const count = unlisted.length === 1 ? '1 of them is' : `${unlisted.length} of them are`;
+  const message = [
+    `the list \`invariants\` replaces the defaults, so ${count} not checked; write`,
+    ...lines.map((line) => `    ${line}`),
+    `  and ${moves.join(', or ')}`,
+  ].join('\n');
+  return [
+    described('defaults-unchecked', message, { invariants: [...needed, ...optional], lines }),
+  ];
+}
+
+/** A scenario of a built-in protocol often lists only what it sets out to show. */
+function hasUsersCode({ protocol, state_machine: machine }: Scenario): boolean {
+  return machine !== undefined || !catalogue.protocols.has(protocol);
+}
+
+/** It is valid in YAML and in JavaScript. */
+function lineOf(key: string, ids: readonly string[]): string {
+  const quoted = ids.map((id) => (/^[\w/.-]+$/.test(id) ? `'${id}'` : JSON.stringify(id)));
+  return `${key}: [${quoted.join(', ')}]`;
+}

@@ -1,0 +1,137 @@
+/** The tally of checks, and the gaps of those that are off, undecided or blind. The seed is 1. */
+import { expect, test } from 'vitest';
+import { NotSimulatedError, runFact, tallyOf, type Tally } from '../../../sim/engine/index.ts';
+import { coveredBy, warningsOf, type Covered } from '../../../sim/evidence/index.ts';
+import { changed, subject } from '../../../sim/load/run/index.ts';
+import { begin } from '../../../sim/pipeline/index.ts';
+import { skippingUnlisted } from '../../../sim/pipeline/narrowed.ts';
+import { setting } from '../../../sim/scenario/index.ts';
+import { unlessLimited } from '../../../sim/search/strategies/added-time.ts';
+import type { Playing, Repeater, Run } from '../../../sim/search/strategies/player.ts';
+import { classProject } from '../../classes/project.ts';
+import { temporaryFolder } from '../../cli/harness.ts';
+import { slow } from '../../helpers/slow.ts';
+import { RAFT, schism, verdictOf, type Example } from '../../reasons/example.ts';
+import { causalStore, listing, slipping } from '../../reasons/examples/checks.ts';
+import { ALONE, own } from '../../reasons/examples/modules.ts';
+import { tickets } from '../table/sources.ts';
+import { cellOf, gapsOf } from '../table/results.ts';
+
+const root = temporaryFolder();
+const project = classProject();
+const STRICT = { strict: '0.14.0' };
+const raft = subject({ ...RAFT, name: 'a Raft' });
+
+async function cell(example: Example): Promise<string> {
+  const verdict = await verdictOf(example, root);
+  return cellOf({ outcome: verdict.outcome, verdict });
+}
+
+const RULES = `export default () => {
+    const decisions = [];
+    setTimeout(() => decisions.push('x'), 10);
+    return { receive() {}, observe: () => ({ decisions }) };
+  };
+  export const invariants = { a: () => true, b: () => true };`;
+
+test('each check has one ending in each run', async () => {
+  const fields = { invariants: ['consensus/agreement'], skip: ['nodes/a'] };
+  const { text } = await project.search(RULES, fields, ['-n6', '--json']);
+  const { checks = {} }: Covered = JSON.parse(/^\{.*/m.exec(text)?.[0] ?? '').covered;
+  const { held = 0, nothingToCheck = 0 } = checks['consensus/agreement'] ?? {};
+  expect([held > 0, held + nothingToCheck]).toEqual([true, 6]);
+  expect([checks['nodes/a'], checks['nodes/b']]).toEqual([{ off: 6 }, { off: 6 }]);
+});
+
+test('the facts of an earlier journal add up with those of today', () => {
+  const invariant = 'a/b';
+  const unjudged = { invariant, outcome: 'nothing-to-check', isUnjudged: true } as const;
+  const dropped = { invariant, outcome: 'dropped', cause: 'added-time' } as const;
+  const earlier = ['runs', 'open a/b', 'ended-early a/b', 'voting-rule-broken'];
+  const today = [unjudged, dropped].map((one) => runFact('check-outcome', one));
+  const tally = tallyOf([...earlier, 'runs', ...today]);
+  expect(coveredBy(tally).untested).toEqual([invariant]);
+  expect(warningsOf(raft.scenario, tally).map(({ code, data }) => [code, data['runs']])).toEqual([
+    ['voting-rule-broken', 1],
+    ['check-ended-early', 2],
+  ]);
+});
+
+test('a checker that gives up once in many runs is told', () => {
+  const note = { invariant: 'history/sequential', outcome: 'gave-up', cause: 'a limit' } as const;
+  const tally: Tally = { runs: 1000, [runFact('check-outcome', note)]: 1 };
+  const [gap] = warningsOf(raft.scenario, tally);
+  expect(gap?.message).toMatch(/^history\/sequential could not decide 1 of 1,000 .*: a limit\./);
+});
+
+test('a limit in added time is noted in every repetition of the run that counts', () => {
+  const runOf = (): Run => {
+    const again = function* (): Playing {
+      yield;
+      return runOf();
+    };
+    return { world: begin(raft, '1').world, again } as Run;
+  };
+  const limited = function* (): Playing {
+    yield;
+    throw new NotSimulatedError('too many timers');
+  };
+  const resultOf = (playing: Playing): Run => {
+    for (;;) {
+      const { done, value } = playing.next();
+      if (done) return value;
+    }
+  };
+  const kept = resultOf(unlessLimited({} as Repeater, limited(), runOf()));
+  const later = resultOf(unlessLimited({} as Repeater, runOf().again(), kept));
+  const note = { outcome: 'abandoned', phase: 'long-run', cause: 'too many timers' };
+  for (const { world } of [kept, later, resultOf(later.again())]) {
+    expect(world.outcomes).toMatchObject([note]);
+  }
+});
+
+slow.each([
+  [0.02, '0.13.0', 'passed checker-gave-up'],
+  [0.02, '0.14.0', 'inconclusive checker-gave-up'],
+  [0, '0.14.0', 'passed'],
+])('a causal store with %d deletes under strict %s: %s', async (deletes, strict, expected) => {
+  expect(await cell(causalStore(deletes, { strict }))).toBe(expected);
+});
+
+slow('the lines of the remedy close the gap of a list', async () => {
+  const fields = { invariants: ['consensus/agreement'], ...STRICT };
+  const verdict = await verdictOf(listing(fields), root);
+  expect(verdict.outcome).toBe('inconclusive');
+  const line = "invariants: ['consensus/agreement', 'nodes/one-decision']";
+  expect(gapsOf(verdict).map(({ data }) => data['lines'])).toEqual([[line]]);
+  const invariants = ['consensus/agreement', 'nodes/one-decision'];
+  expect(await cell(listing({ ...fields, invariants }))).toBe('passed');
+});
+
+slow('an exhaustive search has that gap too', async () => {
+  const scenario = { ...ALONE, invariants: ['tickets/limited'] };
+  const example = schism('search --strategy exhaustive', scenario, own(tickets('right')));
+  expect(await cell(example)).toContain('defaults-unchecked');
+});
+
+test('a list for a built-in protocol is no gap, and one that Schism has written has none', () => {
+  const narrow = changed(raft, setting({ invariants: ['raft/election-safety'], ...STRICT }));
+  const off = { invariant: 'raft/log-matching', outcome: 'off', cause: 'unlisted' } as const;
+  expect(warningsOf(narrow.scenario, tallyOf(['runs', runFact('check-outcome', off)]))).toEqual([]);
+  expect(narrow.prepare('1').world.unlisted).not.toEqual([]);
+  expect(skippingUnlisted(narrow).prepare('1').world.unlisted).toEqual([]);
+});
+
+slow.each([
+  ['none', 'passed'],
+  ['late', 'passed'],
+  ['has no effect', 'passed'],
+  ['refuses some', 'passed'],
+  ['undefined', 'inconclusive field-always-undefined'],
+  ['alike', 'inconclusive decisions-all-alike'],
+  ['null', 'inconclusive vote-for-null'],
+  ['asserts', 'inconclusive command-always-threw'],
+  ['overflows', 'failed protocol/handlers-do-not-throw'],
+])('a class whose slip is "%s": %s', async (slip, expected) => {
+  expect(await cell(slipping(slip, STRICT))).toBe(expected);
+});

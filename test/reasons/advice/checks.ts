@@ -1,0 +1,19 @@
+/** The advice for checks that are off, undecided or blind. */
+import { causalStore, sometimesBusy, listing } from '../examples/checks.ts';
+import { gone, type Advice } from './row.ts';
+
+const [AGREEMENT, OWN_RULE] = ['consensus/agreement', 'nodes/one-decision'];
+
+export const ofChecks: Advice = {
+  'checker-gave-up': [gone('without deletes', causalStore(0))],
+  'check-cut-short': [gone('with more events', sometimesBusy({ max_events: 100_000 }))],
+  'added-phase-abandoned': 'names no setting',
+  'field-always-undefined': 'names no setting',
+  'decisions-all-alike': 'names no setting',
+  'vote-for-null': 'names no setting',
+  'command-always-threw': 'names no setting',
+  'defaults-unchecked': [
+    gone('with all of them named', listing({ invariants: [AGREEMENT, OWN_RULE] })),
+    gone('with the others skipped', listing({ invariants: [AGREEMENT], skip: [OWN_RULE] })),
+  ],
+};
