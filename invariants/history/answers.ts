@@ -1,8 +1,10 @@
 /** Checks that responses have the shape that their workload requires (vocabulary.ts). */
 import type { Command, Plain } from '../../sim/engine/index.ts';
-import { toModelOperations } from '../../sim/history/index.ts';
+import { inLongForm, toModelOperations } from '../../sim/history/index.ts';
 import type { BankInput, ClientHistory, TransactionInput } from '../../sim/history/index.ts';
+import { item } from './arrays.ts';
 import { label } from './explain.ts';
+import { asInfo } from './minimize.ts';
 import { show } from './model.ts';
 import { modelOf, type OperationsKind } from './requirements.ts';
 
@@ -34,7 +36,8 @@ const shapes: Readonly<Record<OperationsKind, Shape>> = {
     if (fits && ops.every((op, i) => isLike(op, answer[i]))) return null;
     return 'its steps, each read with the list that it saw';
   },
-  bank: (input, answer) => {
+  bank: (input, given) => {
+    const answer = inLongForm(input, given);
     const asked = input as unknown as BankInput;
     const reported = typeof answer === 'object' && answer !== null && !isList(answer) ? answer : {};
     if (asked.type === 'transfer') {
@@ -53,21 +56,40 @@ export function findMalformedAnswer(
   for (const [position, { input, output, outcome }] of history.entries()) {
     if (outcome !== 'ok' || output === undefined) continue;
     const expected = shapes[kind](input, output);
-    if (expected === null) continue;
-    const unanswered = toModelOperations(history, kind)[position];
-    // Describes it as open, because its response cannot be formatted.
-    const asked =
-      unanswered === undefined
-        ? 'an operation'
-        : label(open(unanswered), modelOf(kind) ?? undefined);
-    return { position, because: `${asked} was answered with ${show(output)}, not ${expected}` };
+    if (expected !== null) return malformedAt(history, kind, position, expected);
   }
   return null;
 }
 
-function open<Shown extends { readonly output?: unknown }>(operation: Shown) {
-  const { output: _, ...rest } = operation;
-  return { ...rest, outcome: 'info' as const };
+/**
+ * A swap counts as done unless it says otherwise, so its answer needs no shape until it fails. This
+ * finds such an answer in an invalid history that `isInvalid` accepts without those answers.
+ */
+export function findUnclearSwap(
+  history: ClientHistory,
+  kind: OperationsKind,
+  isInvalid: (some: ClientHistory) => boolean,
+): MalformedAnswer | null {
+  const isUnclear = ({ input, output, outcome }: ClientHistory[number]): boolean =>
+    input.type === 'cas' && outcome === 'ok' && !('swapped' in Object(inLongForm(input, output)));
+  const position = history.findLastIndex(isUnclear);
+  if (position < 0) return null;
+  const unanswered = history.map((one) => (isUnclear(one) ? asInfo(one) : one));
+  if (isInvalid(unanswered as ClientHistory)) return null;
+  return malformedAt(history, kind, position, '{ swapped: true or false }');
+}
+
+function malformedAt(
+  history: ClientHistory,
+  kind: OperationsKind,
+  position: number,
+  expected: string,
+): MalformedAnswer {
+  // Describes it as open, because its response cannot be formatted.
+  const unanswered = asInfo(item(toModelOperations(history, kind), position));
+  const asked = label(unanswered, modelOf(kind) ?? undefined);
+  const answer = show(item(history, position).output);
+  return { position, because: `${asked} was answered with ${answer}, not ${expected}` };
 }
 
 function isList(value: Plain | undefined): value is readonly Plain[] {

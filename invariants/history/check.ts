@@ -113,7 +113,12 @@ export function questionOf(
   request: CheckRequest = {},
 ): Question {
   const isLinearizable = consistencyNamed(request.consistency ?? 'linearizable') === 'linearizable';
-  return { history, model, isLinearizable, judge: (some) => check(some, model, request) };
+  return {
+    history,
+    model,
+    isLinearizable,
+    judge: (some, wanted) => check(some, model, { ...request, ...wanted }),
+  };
 }
 
 /** The equivalent isolation levels of the consistency levels for single operations. */

@@ -12,6 +12,7 @@ export type { CausalLevel } from './causal/patterns.ts';
 export { check, checkAndName, questionOf, consistencies, ConsistencyError } from './check.ts';
 export type { CheckRequest, TransactionModel } from './check.ts';
 export { checkConvergence, checkReplicas, type Replica } from './convergence.ts';
+export { hasLostUpdates } from './eventual/losses.ts';
 export { evidenceOf } from './evidence.ts';
 export { describeOperation } from './explain.ts';
 export { checkLinearizable } from './linearizable/check.ts';

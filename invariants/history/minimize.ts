@@ -53,13 +53,35 @@ export interface Shrinking {
   /** Smaller selections that are probably still invalid. The first invalid one is used. */
   readonly starts?: readonly Selection[];
   readonly mayContinue: () => boolean;
+  /** Default: `generous`. */
+  readonly allowance?: Allowance;
 }
 
-/** How many configurations all the checks for one counterexample may explore together. */
-const mostConfigurations = 3_000_000;
+/** How many configurations the checks for one counterexample may explore. */
+interface Allowance {
+  readonly together: number;
+  /** The limit for a single check, unless the history is longer. */
+  readonly atOnce: number;
+}
 
-/** The limit for a single check, unless the history is longer. A long wait would be worse. */
-const mostAtOnce = 100_000;
+const generous: Allowance = { together: 3_000_000, atOnce: 100_000 };
+
+/**
+ * `configurations` is what the verdict took. A generous allowance can take half a minute, and a
+ * search pays it again in each repetition of a failing run, so it needs a time limit.
+ */
+export function allowanceOf(
+  { isUntimed }: Budget,
+  history: History,
+  configurations: number,
+): Allowance {
+  if (isUntimed !== true) return generous;
+  const ofOneCheck = history.length + configurations;
+  return {
+    together: Math.min(generous.together, 20_000 + 20 * ofOneCheck),
+    atOnce: Math.min(generous.atOnce, 1000 + 2 * ofOneCheck),
+  };
+}
 
 /**
  * Returns an invalid part of the history, whose core is minimal unless the budget ran out. It
@@ -105,13 +127,15 @@ export function needsEachReply(
 }
 
 /** The checks of one counterexample, which share a budget. */
-export function stepsOf(shrinking: Pick<Shrinking, 'weaken' | 'decide' | 'mayContinue'>): Steps {
-  const { weaken, decide, mayContinue } = shrinking;
-  let left = mostConfigurations;
+export function stepsOf(
+  shrinking: Pick<Shrinking, 'weaken' | 'decide' | 'mayContinue' | 'allowance'>,
+): Steps {
+  const { weaken, decide, mayContinue, allowance = generous } = shrinking;
+  let left = allowance.together;
   let isDecided = true;
   const isOver = (): boolean => left <= 0 || !mayContinue();
   const isInvalid = (candidate: History): boolean => {
-    const most = Math.max(mostAtOnce, 2 * candidate.length);
+    const most = Math.max(allowance.atOnce, 2 * candidate.length);
     const budget = { configurations: Math.min(left, most), mayContinue };
     const { verdict, configurations } = isOver()
       ? { verdict: 'unknown', configurations: 0 }

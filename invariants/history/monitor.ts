@@ -12,7 +12,7 @@ import {
 import { isSplit } from './reach.ts';
 import { isRead } from './eventual/final-reads.ts';
 import { checkExactlyOnce } from './exactly-once.ts';
-import { findMalformedAnswer } from './answers.ts';
+import { findMalformedAnswer, findUnclearSwap, type MalformedAnswer } from './answers.ts';
 import { describeOperation } from './explain.ts';
 import { acceptsFailures, findingOfAnomaly } from './names/finding.ts';
 import { anomalyOf } from './names/name.ts';
@@ -20,6 +20,7 @@ import {
   causal,
   causalConvergence,
   causalMemory,
+  convergesWithLoss,
   eventual,
   isolation,
   linearizable,
@@ -31,6 +32,7 @@ import {
   type Settling,
 } from './requirements.ts';
 import { lastFaultIn, NO_FAULT, readFacts, showsState } from './read-after-fault.ts';
+import { type CheckOptions, ONLY_VERDICT } from './result.ts';
 import { undecidedFacts } from './undecided.ts';
 import { writeFacts } from './written-value.ts';
 
@@ -198,7 +200,9 @@ class HistoryMonitor implements Monitor {
     const kind = world.clientsConfig?.workload.kind as OperationsKind;
     const history = historyOf(world);
     if (findMalformedAnswer(history, kind) !== null) return this.facts;
-    return [...this.facts, ...writeFacts(toModelOperations(history, kind))];
+    const facts = [...this.facts, ...writeFacts(toModelOperations(history, kind))];
+    const hasLoss = this.check === eventual && convergesWithLoss(history, kind, settlingOf(world));
+    return hasLoss ? [...facts, 'updates-lost'] : facts;
   }
 
   fork(): HistoryMonitor {
@@ -217,16 +221,13 @@ class HistoryMonitor implements Monitor {
     const history = recorder.history();
     const malformed = findMalformedAnswer(history, kind);
     if (malformed !== null) {
-      const { because, position } = malformed;
-      const event = history[position]?.completeEvent;
       this.isJudged = true;
-      return {
-        message: because,
-        facts: event === undefined ? [] : [{ text: because, event }],
-        witness: 'answer',
-      };
+      return findingOfAnswer(malformed, history);
     }
-    const check = (some: ClientHistory) => this.check(some, kind, { settling: settlingOf(world) });
+    const check = (some: ClientHistory, wanted?: CheckOptions) =>
+      this.check(some, kind, { settling: settlingOf(world), ...wanted });
+    const isInvalid = (some: ClientHistory): boolean =>
+      check(some, ONLY_VERDICT).verdict === 'invalid';
     const result = check(history);
     this.isJudged = result.verdict !== 'unknown' && isTelling(world, history, kind);
     this.isVacuous &&= !showsState(history);
@@ -241,7 +242,7 @@ class HistoryMonitor implements Monitor {
       history: operations,
       model: model ?? 'list-append',
       // Translating the operations again leaves them as they are.
-      judge: (some) => check(some as ClientHistory),
+      judge: (some, wanted) => check(some as ClientHistory, wanted),
       isLinearizable: this.check === linearizable,
     });
     const finding = findingOfAnomaly(anomaly, {
@@ -250,9 +251,21 @@ class HistoryMonitor implements Monitor {
       textOf: (one) => describeOperation(one, model),
       withOthers,
     });
-    if (this.check === eventual) return finding;
-    return dated(finding, history, world, (earlier) => check(earlier).verdict === 'invalid');
+    const unclear = findUnclearSwap(history, kind, isInvalid);
+    // An entry of `known` may name the anomaly that such an answer feigns.
+    if (unclear !== null)
+      return { ...findingOfAnswer(unclear, history), aliases: [{ key: anomaly.key }] };
+    return this.check === eventual ? finding : dated(finding, history, world, isInvalid);
   }
+}
+
+function findingOfAnswer({ because, position }: MalformedAnswer, history: ClientHistory): Finding {
+  const event = history[position]?.completeEvent;
+  return {
+    message: because,
+    facts: event === undefined ? [] : [{ text: because, event }],
+    witness: 'answer',
+  };
 }
 
 /** Whatever the nodes do, a history without a success is valid, and unchanged replicas agree. */

@@ -2,16 +2,18 @@
 import { ModuleError, runFact } from '../../sim/engine/index.ts';
 import type { Finding, Invariant, Monitor, RunFact, World } from '../../sim/engine/index.ts';
 import type { WorldView } from '../../sim/engine/index.ts';
-import { readJsonLines, writeJsonLines } from '../../sim/history/formats/index.ts';
-import { dated, type History, type Operation } from '../../sim/history/index.ts';
+import type { ReadHistory } from '../../sim/history/formats/index.ts';
+import { dated, withMeanings, type History, type Operation } from '../../sim/history/index.ts';
+import { item } from './arrays.ts';
 import { anomalyAsRead, checkAsRead } from './as-read.ts';
 import { describeOperation } from './explain.ts';
 import { acceptsFailures, findingOfAnomaly } from './names/finding.ts';
+import { isVoid, readOperations } from './program-forms.ts';
 import { BLIND_WRITES, lastFaultIn, NO_FAULT, readFacts } from './read-after-fault.ts';
-import type { CheckResult } from './result.ts';
+import { type CheckOptions, type CheckResult, ONLY_VERDICT } from './result.ts';
 import { undecidedFacts } from './undecided.ts';
 import { writeFacts } from './written-value.ts';
-import { check, ConsistencyError, questionOf } from './check.ts';
+import { check, ConsistencyError, questionOf, type TransactionModel } from './check.ts';
 import { models } from './models/index.ts';
 import { type Model, show } from './model.ts';
 
@@ -22,6 +24,7 @@ interface Note {
   readonly outcome: 'ok' | 'fail' | 'info';
   readonly output: unknown;
   readonly noData?: string;
+  readonly isUndefined?: true;
 }
 interface State {
   readonly operations?: { readonly version: number; since(count: number): readonly Note[] };
@@ -34,16 +37,18 @@ interface Open {
 }
 
 const OUTCOMES = { ok: 'ok', fail: 'failed', info: 'unknown' } as const;
+const ABOUT_NULL = ' Null or a 404 reads as empty; a call that has failed must throw.';
 
 class Recorded implements Monitor {
   judged = false;
   private readonly consistency: string;
+  /** As up to version 0.13.0, null and false say nothing about a counter, a set or a transfer. */
+  private readonly ignoresNull: boolean;
   private operations: Operation[] = [];
   /** Whether a fork has the same list. */
   private isShared = false;
   private lastAt = 0;
-  private writeFacts: readonly RunFact[] = [];
-  private exhausted: string | undefined;
+  private facts: readonly RunFact[] = [];
   private lastFault = NO_FAULT;
   /** By node: its incarnation, its number of records, and its open operations. */
   private seen: readonly {
@@ -52,7 +57,8 @@ class Recorded implements Monitor {
     readonly open: ReadonlyMap<number, Open>;
   }[] = [];
 
-  constructor(consistency: string) {
+  constructor(consistency: string, ignoresNull: boolean) {
+    this.ignoresNull = ignoresNull;
     this.consistency = consistency;
   }
 
@@ -107,7 +113,9 @@ class Recorded implements Monitor {
     if (note.noData !== undefined && !BLIND_WRITES.has(type) && type !== 'acquire') {
       throw new ModuleError(name, `operation(${show(before.input)})`, note.noData);
     }
-    const output = BLIND_WRITES.has(type) ? null : note.output;
+    const isRefusal = type === 'transfer' && note.output === false;
+    const answer = note.isUndefined ? undefined : note.output;
+    const output = BLIND_WRITES.has(type) && !isRefusal ? null : answer;
     operations[begun.index] =
       note.outcome === 'ok'
         ? { ...before, ...end, outcome: 'ok', output }
@@ -120,8 +128,10 @@ class Recorded implements Monitor {
   }
 
   private isInvalid(earlier: History): boolean {
+    const { consistency } = this;
     try {
-      return new Recorded(this.consistency).judge(earlier) !== null;
+      const { read } = readAt(consistency, earlier, this.ignoresNull) ?? {};
+      return read !== undefined && checkAt(consistency, read, ONLY_VERDICT).verdict === 'invalid';
     } catch (error) {
       // The beginning of a history may not reveal its model yet.
       if (error instanceof ModuleError) return false;
@@ -129,65 +139,52 @@ class Recorded implements Monitor {
     }
   }
 
-  private judge(operations: History, withOthers = false): Finding | null {
-    const history = normalized(asWritten(operations));
-    if (isTooEarly(history)) return null;
-    const read = readJsonLines(writeJsonLines(history));
-    const [problem] = read.problems;
-    if (problem !== undefined) {
-      const { client = 'programs', input } = history[problem.line - 1] ?? {};
-      const unknown = 'expected a type such as read, write, cas, add, enqueue, acquire or txn';
-      const why = read.model === null ? unknown : problem.message;
-      throw new ModuleError(client, `operation(${show(input)})`, why);
-    }
-    const object = read.object ?? '';
-    const isTransactions = object === 'list-append' || object === 'rw-register';
-    const model = isTransactions ? object : (models[object]?.() as Model);
+  private judge(operations: History, withOthers: boolean): Finding | null {
     const { consistency } = this;
-    let result: CheckResult;
-    try {
-      const at = (level: string): CheckResult =>
-        checkAsRead(read, true, (part) => check(part, model, { consistency: level }));
-      result = at(consistency);
-      // For `check`, causal means causal convergence. In a scenario, causal memory is right too.
-      const asMemory =
-        consistency === 'causal' && result.verdict === 'invalid' && at('causal-memory');
-      if (asMemory && asMemory.verdict !== 'invalid') result = asMemory;
-    } catch (error) {
-      throw error instanceof ConsistencyError
-        ? new ModuleError('programs', 'consistency', error)
-        : error;
-    }
+    const reading = readAt(consistency, operations, this.ignoresNull);
+    if (reading === null) return null;
+    const { read, ifEmpty } = reading;
+    const { history } = read;
+    const result = checkAt(consistency, read);
     this.judged = result.verdict !== 'unknown' && history.some(({ outcome }) => outcome === 'ok');
-    this.exhausted = result.exhausted;
-    this.writeFacts = writeFacts(read.history);
-    if (result.verdict !== 'invalid') return null;
-    const question = questionOf(read.history, model, { consistency });
-    return findingOfAnomaly(anomalyAsRead(read, result, { ...question, finalReads: 'inferred' }), {
-      history,
-      witness: object,
-      textOf: (one) => describeOperation(one, isTransactions ? undefined : (model as Model)),
-      withOthers,
-    });
+    this.facts = [
+      ...writeFacts(history),
+      ...undecidedFacts(`programs/${consistency}`, result.exhausted),
+    ];
+    if (result.verdict !== 'invalid') {
+      const isInDoubt =
+        ifEmpty !== null && checkAt(consistency, ifEmpty, ONLY_VERDICT).verdict === 'invalid';
+      if (isInDoubt) this.facts = [...this.facts, 'read-undefined'];
+      return null;
+    }
+    const model = modelOf(read);
+    const question = questionOf(history, model, { consistency });
+    const anomaly = anomalyAsRead(read, result, { ...question, finalReads: 'inferred' });
+    const wasNull = (at: number): boolean =>
+      item(operations, at).output === null && item(history, at).output !== null;
+    const message = anomaly.message + (anomaly.positions.some(wasNull) ? ABOUT_NULL : '');
+    return findingOfAnomaly(
+      { ...anomaly, message },
+      {
+        history,
+        witness: read.object ?? '',
+        textOf: (one) => describeOperation(one, typeof model === 'string' ? undefined : model),
+        withOthers,
+      },
+    );
   }
 
   tallied(): RunFact[] {
     const outcomes = this.operations.map(({ outcome }) => runFact('operation', OUTCOMES[outcome]));
-    return [
-      ...outcomes,
-      ...this.writeFacts,
-      ...undecidedFacts(`programs/${this.consistency}`, this.exhausted),
-      ...readFacts(this.operations, this.judged, this.lastFault),
-    ];
+    return [...outcomes, ...this.facts, ...readFacts(this.operations, this.judged, this.lastFault)];
   }
 
   fork(): Recorded {
-    const copy = new Recorded(this.consistency);
+    const copy = new Recorded(this.consistency, this.ignoresNull);
     copy.judged = this.judged;
     copy.operations = this.operations;
     [this.isShared, copy.isShared] = [true, true];
-    copy.writeFacts = this.writeFacts;
-    copy.exhausted = this.exhausted;
+    copy.facts = this.facts;
     copy.lastAt = this.lastAt;
     copy.lastFault = this.lastFault;
     copy.seen = this.seen;
@@ -195,48 +192,50 @@ class Recorded implements Monitor {
   }
 }
 
-const typeOf = ({ input }: Operation): string => (input as { readonly type: string }).type;
+/** The levels at which a counter and a set can be checked. */
+const LEVELS_OF_ADDS: readonly string[] = ['linearizable', 'sequential', 'eventual'];
 
-/** Whether the history is too short to reveal its model: only reads, or only unread adds. */
-function isTooEarly(history: History): boolean {
-  const isRead = (one: Operation): boolean => typeOf(one) === 'read';
-  const isUnread = (one: Operation): boolean => isRead(one) && (one.output ?? null) === null;
-  return history.every(isRead) || history.every((one) => typeOf(one) === 'add' || isUnread(one));
+/** Null if the operations do not reveal their model yet. */
+function readAt(consistency: string, operations: History, ignoresNull: boolean): Reading | null {
+  const read = readOperations(operations, !ignoresNull && LEVELS_OF_ADDS.includes(consistency));
+  if (read === null) return null;
+  if (ignoresNull) return { read, ifEmpty: null };
+  const meant = withMeanings(read.history, read.object);
+  const history = meant.map((one, at) =>
+    isVoid(item(operations, at)) ? item(read.history, at) : one,
+  );
+  const isInDoubt = history.some((one, at) => one !== meant[at]);
+  return { read: { ...read, history }, ifEmpty: isInDoubt ? { ...read, history: meant } : null };
 }
 
-/** HTTP and Redis do not distinguish 7 from '7', so a result is matched to the written form. */
-function asWritten(history: History): History {
-  const textOf = (value: unknown) => (typeof value === 'string' ? value : JSON.stringify(value));
-  const values = history.flatMap((one) => {
-    const { value, to } = one.input as { readonly value?: unknown; readonly to?: unknown };
-    return ['write', 'put', 'cas', 'enqueue'].includes(typeOf(one)) ? [value ?? to] : [];
-  });
-  const exact = new Set(values.map((value) => JSON.stringify(value)));
-  const byText = new Map(values.map((value) => [textOf(value), value]));
-  return history.map((one) => {
-    const { output = null } = one;
-    if (output === null || typeOf(one) === 'cas' || exact.has(JSON.stringify(output))) return one;
-    return { ...one, output: byText.get(textOf(output)) ?? output };
-  });
+/** A call returns undefined for a missing value, but also after `.catch(() => {})`. */
+interface Reading {
+  /** Here such a read of a counter or a set says nothing. */
+  readonly read: ReadHistory;
+  /** Here it shows the empty object. Null if there is no such read. */
+  readonly ifEmpty: ReadHistory | null;
 }
 
-/** Normalizes the forms that programs use: get and put, `add` with a value, a boolean swap. */
-function normalized(history: History): History {
-  const isText = history.some((one) => typeOf(one) === 'append');
-  const isRead = (one: Operation): boolean => typeOf(one) === 'read' || typeOf(one) === 'get';
-  const isCounter = history.some((one) => isRead(one) && typeof one.output === 'number');
-  return history.map((one) => {
-    const { type, value, ...rest } = one.input as {
-      readonly type: string;
-      readonly value?: unknown;
-    };
-    if (type === 'get' && isText) return one.output === null ? { ...one, output: '' } : one;
-    if (type === 'get') return { ...one, input: { ...rest, type: 'read' } };
-    if (type === 'put' && !isText) return { ...one, input: { ...rest, type: 'write', value } };
-    if (type === 'add' && isCounter) return { ...one, input: { type, by: value, ...rest } };
-    const isSwap = type === 'cas' && typeof one.output === 'boolean';
-    return isSwap ? { ...one, output: { swapped: one.output } } : one;
-  });
+function modelOf({ object }: ReadHistory): Model | TransactionModel {
+  const isTransactions = object === 'list-append' || object === 'rw-register';
+  return isTransactions ? object : (models[object ?? '']?.() as Model);
+}
+
+function checkAt(consistency: string, read: ReadHistory, options: CheckOptions = {}): CheckResult {
+  const model = modelOf(read);
+  const at = (level: string, wanted: CheckOptions): CheckResult =>
+    checkAsRead(read, true, (part) => check(part, model, { ...wanted, consistency: level }));
+  try {
+    const result = at(consistency, options);
+    if (consistency !== 'causal' || result.verdict !== 'invalid') return result;
+    // For `check`, causal means causal convergence. In a scenario, causal memory is right too.
+    const asMemory = at('causal-memory', ONLY_VERDICT);
+    return asMemory.verdict === 'invalid' ? result : asMemory;
+  } catch (error) {
+    throw error instanceof ConsistencyError
+      ? new ModuleError('programs', 'consistency', error)
+      : error;
+  }
 }
 
 /** The invariant that the programs' history satisfies this consistency level. */
@@ -246,6 +245,9 @@ export function recordedHistory(consistency: string): Invariant {
     title: `the history that programs record is ${consistency}`,
     source: 'the operations that programs record',
     canContinue: true,
-    create: () => new Recorded(consistency),
+    create({ options }) {
+      const { ignored_nulls: ignoresNull = false } = (options ?? {}) as { ignored_nulls?: boolean };
+      return new Recorded(consistency, ignoresNull);
+    },
   };
 }

@@ -7,10 +7,11 @@ import { findWrongList } from './causal/lists.ts';
 import { checkConvergence } from './convergence.ts';
 import { resultOf } from './eventual/index.ts';
 import { findDisagreement, isRead } from './eventual/final-reads.ts';
+import { hasLostUpdates } from './eventual/losses.ts';
 import { checkLinearizable } from './linearizable/check.ts';
 import type { Model } from './model.ts';
 import { models } from './models/index.ts';
-import type { CheckOptions, CheckResult } from './result.ts';
+import { type CheckOptions, type CheckResult, ONLY_VERDICT } from './result.ts';
 import { checkSequential } from './sequential/check.ts';
 import { checkSession, type SessionGuarantee } from './session.ts';
 import { checkListAppend } from './transactions/check-list-append.ts';
@@ -123,15 +124,33 @@ export const eventual: Requirement = (history, kind, options = {}) => {
 const converges: Requirement = (history, kind, { settling, ...options } = {}) => {
   const words = toModelOperations(history, kind);
   const model = modelOf(kind);
-  const { since, forUs, isFinal = false } = settling ?? { since: 0, forUs: 0 };
-  const updatedAt = lastUpdate(words, isFinal);
-  if (updatedAt === null) return resultOf(NO_FINAL_READS.quiescence, words);
-  const quiescentAt = Math.max(updatedAt, since) + forUs;
+  const quiescentAt = quiescenceOf(words, settling);
+  if (quiescentAt === null) return resultOf(NO_FINAL_READS.quiescence, words);
   if (model?.access !== undefined)
     return checkConvergence(words, model, merged(options, { quiescentAt }));
-  if (!isFinal) return resultOf(NO_FINAL_READS.phase, words);
+  if (settling?.isFinal !== true) return resultOf(NO_FINAL_READS.phase, words);
   return resultOf(findDisagreement(words, quiescentAt), words, options.counterexample);
 };
+
+/** Whether the final reads agree, but lack a confirmed update. `eventual` accepts that. */
+export function convergesWithLoss(
+  history: ClientHistory,
+  kind: OperationsKind,
+  settling: Settling,
+): boolean {
+  const words = toModelOperations(history, kind);
+  const quiescentAt = quiescenceOf(words, settling);
+  if (quiescentAt === null || settling.isSplit === true) return false;
+  const { verdict } = converges(history, kind, { settling, ...ONLY_VERDICT });
+  return verdict === 'valid' && hasLostUpdates(words, modelOf(kind), quiescentAt);
+}
+
+/** The time from which replicas must agree, or null if an update may still be in flight. */
+function quiescenceOf(history: History<object>, settling?: Settling): number | null {
+  const { since = 0, forUs = 0, isFinal = false } = settling ?? {};
+  const updatedAt = lastUpdate(history, isFinal);
+  return updatedAt === null ? null : Math.max(updatedAt, since) + forUs;
+}
 
 /** One or more session guarantees. */
 export function session(...guarantees: readonly SessionGuarantee[]): Requirement {

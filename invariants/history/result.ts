@@ -60,23 +60,29 @@ export interface CheckOptions {
   /**
    * Polled during a search. If it returns false, the search ends without a verdict, or with a
    * counterexample that may not be minimal. Use it for a time limit: checkers read no clock.
+   * Without it, little work is spent on minimizing a counterexample.
    */
   readonly mayContinue?: () => boolean;
 }
+
+/** Making a counterexample takes far longer than the verdict. */
+export const ONLY_VERDICT = { counterexample: false } as const;
 
 /** How far a search may go. */
 export interface Budget {
   readonly configurations: number;
   readonly mayContinue: () => boolean;
+  /** No time limit ends the work on a counterexample, so it gets few configurations. */
+  readonly isUntimed?: boolean;
 }
 
 const defaultConfigurations = 2_000_000;
 
 export function budgetOf({
   configurations = defaultConfigurations,
-  mayContinue = () => true,
+  mayContinue,
 }: CheckOptions): Budget {
-  return { configurations, mayContinue };
+  return { configurations, mayContinue: mayContinue ?? (() => true), isUntimed: !mayContinue };
 }
 
 /** Says why a search ended without a verdict. */

@@ -21,6 +21,8 @@ const LAST_WITH_MIXED_STATES = '0.13.0';
 const LAST_WITH_EARLIER_FAULTS = '0.13.0';
 /** Up to this one, messages, replies and options reached a user's protocol by reference. */
 const LAST_WITHOUT_COPIES = '0.13.0';
+/** Up to this one, null and false said nothing in the history of programs. */
+const LAST_WITH_IGNORED_NULLS = '0.13.0';
 
 const isClass = (written: Written): boolean => nodeKindOf(written) === classKind;
 const hasLies = ({ scenario }: Written): boolean => mayLie(scenario.network_assumptions);
@@ -135,6 +137,16 @@ export const earlierRows: readonly EarlierRow[] = [
     onlyToReplay: true,
     isIn: ({ release }, written) => isUpTo(release, LAST_WITHOUT_COPIES) && isModule(written),
     edits: () => setting({ shared_messages: true }, 'network_assumptions'),
+  },
+  {
+    name: 'a read of null fits every counter and set',
+    machine: 'ignored_nulls',
+    onlyToReplay: true,
+    isIn({ release, trace }, { scenario }) {
+      if (scenario.protocol !== PROGRAMS || !isUpTo(release, LAST_WITH_IGNORED_NULLS)) return false;
+      const level = scenario.consistency_requirement ?? 'linearizable';
+      return trace === null || trace.checked.includes(`programs/${level}`);
+    },
   },
   correctedProtocols,
   laterInvariants,

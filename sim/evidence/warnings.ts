@@ -65,6 +65,8 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
     ...slipGaps(tally),
     ...connectionWarnings(scenario, tally),
     ...(runsWithoutSaved > 0 && runsWithoutSaved === tally.runs ? [reason('no-saved', {})] : []),
+    ...(tally['updates-lost'] ? [reason('eventual-updates-lost', {})] : []),
+    ...(tally['read-undefined'] ? [reason('history-read-without-value', {})] : []),
     ...(tally['orders-differ'] ? [reason('order-unstated', {})] : []),
     ...(isEarly ? [reason('exited-before-faults', { programs })] : []),
     ...(isFaultless(tally) ? [] : unusedFaultKinds(scenario, tally)),

@@ -1,5 +1,6 @@
 /** Translates key-value commands to the operations of the checkers' models (vocabulary.ts). */
 import type { Command, Plain } from '../engine/index.ts';
+import { EMPTY, inLongForm } from './answers.ts';
 import type { History, Operation } from './operation.ts';
 import type { ClientHistory } from './recorder.ts';
 import type { Value } from './vocabulary.ts';
@@ -20,7 +21,7 @@ const registers: Words = {
     if (type === 'put') return { type: 'write', key, value };
     return type === 'delete' ? { type: 'write', key, value: null } : command;
   },
-  output: unchanged.output,
+  output: inLongForm,
 };
 
 const words: Readonly<Record<OperationsConfig['kind'], Words>> = {
@@ -29,14 +30,14 @@ const words: Readonly<Record<OperationsConfig['kind'], Words>> = {
   /** In this model an absent key reads as ''. */
   append: {
     input: unchanged.input,
-    output: ({ type }, answer) => (type === 'get' ? (answer ?? '') : answer),
+    output: ({ type }, answer) => (type === 'get' ? (answer ?? EMPTY['append-string']) : answer),
   },
   counter: {
     input: (command) => (command.type === 'get' ? { type: 'read', key: command['key'] } : command),
-    output: ({ type }, answer) => (type === 'get' ? (answer ?? 0) : answer),
+    output: ({ type }, answer) => (type === 'get' ? (answer ?? EMPTY.counter) : answer),
   },
   'list-append': unchanged,
-  bank: unchanged,
+  bank: { input: unchanged.input, output: inLongForm },
 };
 
 /**

@@ -37,7 +37,7 @@ export type AppendInput =
 /** A get returns the string. Put and append return null. */
 export type AppendOutput = string | null;
 
-/** A counter. `add` may return the new sum, or null. */
+/** A counter. `add` may return the new sum. To the model, null is no result. */
 export type CounterInput =
   | { readonly type: 'read'; readonly key?: string }
   | { readonly type: 'add'; readonly key?: string; readonly by: number | bigint };

@@ -14,6 +14,7 @@ import { serviceRows } from './codes/services.ts';
 import { settingRows } from './codes/settings.ts';
 import { stopRows } from './codes/stops.ts';
 import { tryRows } from './codes/try.ts';
+import { historyRows } from './codes/histories.ts';
 import { workloadRows } from './codes/workloads.ts';
 import type { Row } from './row.ts';
 
@@ -34,6 +35,7 @@ export const ROWS = {
   ...stopRows,
   ...tryRows,
   ...workloadRows,
+  ...historyRows,
 };
 
 export type Code = keyof typeof ROWS;

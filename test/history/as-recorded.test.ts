@@ -126,9 +126,9 @@ expectVerdicts([
     own(write, { input: { type: 'read' } }).join('\n'),
   ],
   [
-    'a swap that answers true',
+    'a swap that answers 1',
     'swapped',
-    own({ input: { type: 'cas', from: null, to: 1 }, output: true }).join(''),
+    own({ input: { type: 'cas', from: null, to: 1 }, output: 1 }).join(''),
   ],
   [
     'an answer to other steps',

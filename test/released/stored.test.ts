@@ -39,6 +39,7 @@ slow.each([
   ['3513c496/pid.msgpack', 2, '171879e83f600e42', 'programs/no-uncaught-error'],
   ['3513c496/gateway.msgpack', 8, '5a84091e8bba7fc9', 'programs/no-uncaught-error'],
   ['3513c496/listener.msgpack', 5, 'fed22b2936a14300', 'programs/no-uncaught-error'],
+  ['histories-0.13.0/lost-counter.msgpack', 0, 'a4c10fede68cc15d', null],
   ['0d7873c8/rejection.msgpack', 1, 'ca60629f4098c7de', 'programs/no-uncaught-error'],
 ])('the trace %s opens whole and replays', expectReplay);
 

@@ -14,12 +14,35 @@ const mostSums = 100_000;
 /** A final read must include all acknowledged adds, and may include any unacknowledged ones. */
 export function findWrongSum(history: History, model: Model, quiescentAt?: number): Finding {
   if (quiescentAt === undefined) return NO_FINAL_READS.quiescence;
-  const keys = new Set(history.map(({ input }) => (input as CounterInput).key));
-  if (keys.size > 1) return 'the history has several counters: check each separately';
+  const byKey = new Map<string | undefined, number[]>();
+  for (const [index, { input }] of history.entries()) {
+    const { key } = input as CounterInput;
+    if (!byKey.has(key)) byKey.set(key, []);
+    byKey.get(key)?.push(index);
+  }
+  const all = [...byKey.values()].map((indices) =>
+    wrongSumIn(history, indices, model, quiescentAt),
+  );
+  const wrong = all.find((found) => found !== null && typeof found !== 'string');
+  if (wrong !== undefined) return wrong;
+  // As with registers, a key without a final read does not keep the others from a verdict.
+  const read = all.filter((found) => found !== NO_FINAL_READS.lateRead);
+  if (read.length === 0) return NO_FINAL_READS.lateRead;
+  return read.find((found) => found !== null) ?? null;
+}
+
+/** `indices` are the operations of one counter. */
+function wrongSumIn(
+  history: History,
+  indices: readonly number[],
+  model: Model,
+  quiescentAt: number,
+): Finding {
   let confirmed = model.initial as Whole;
   let open = new Set<Whole>([0]);
   const [adds, reads]: [number[], number[]] = [[], []];
-  for (const [index, { input, outcome, invokedAt, completedAt }] of history.entries()) {
+  for (const index of indices) {
+    const { input, outcome, invokedAt, completedAt } = item(history, index);
     const asked = input as CounterInput;
     if (asked.type === 'read' && outcome === 'ok' && invokedAt >= quiescentAt) reads.push(index);
     if (asked.type === 'read' || outcome === 'fail') continue;

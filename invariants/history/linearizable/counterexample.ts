@@ -3,7 +3,7 @@ import type { History } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { evidenceOf } from '../evidence.ts';
 import { explainOrder, label } from '../explain.ts';
-import { asInfo, shrink, weakenAllBut } from '../minimize.ts';
+import { asInfo, allowanceOf, shrink, weakenAllBut } from '../minimize.ts';
 import type { Model } from '../model.ts';
 import { isRegister, registerAnomalies } from '../names/registers.ts';
 import type { Budget, Counterexample } from '../result.ts';
@@ -84,7 +84,7 @@ function searchedProof(part: History, model: Model, budget: Budget): ReturnType<
 function shrinkPrefix(
   history: History,
   model: Model,
-  { operations, decision: { partition = [], conflict, parts } }: Prefix,
+  { operations, decision: { partition = [], conflict, parts, configurations } }: Prefix,
   proven: readonly number[] | undefined,
   budget: Budget,
 ): Unexplained {
@@ -102,6 +102,7 @@ function shrinkPrefix(
     weaken,
     evidenceOf: evidenceOf(model),
     mayContinue: budget.mayContinue,
+    allowance: allowanceOf(budget, prefix, configurations),
     decide: (candidate, within) => decide(candidate, model, within),
     starts: [...starts, prefix],
   });

@@ -104,7 +104,8 @@ export function layOut(
   };
 }
 
-function foresee(model: Model, operations: readonly Foreseen[]): Foresight<unknown> | null {
+/** Null if the model cannot look ahead. */
+export function foresee(model: Model, operations: readonly Foreseen[]): Foresight<unknown> | null {
   if (model.foresee !== undefined) return model.foresee(operations);
   return model.access === undefined ? null : foreseeRegister(model, operations);
 }

@@ -3,7 +3,7 @@ import type { Alias } from '../../../sim/engine/index.ts';
 import type { History } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import type { Model } from '../model.ts';
-import type { CheckResult } from '../result.ts';
+import type { CheckOptions, CheckResult } from '../result.ts';
 
 export const STALE_READ = 'stale read';
 export const LOST_WRITE = 'lost write';
@@ -37,7 +37,7 @@ export interface Anomaly {
 export interface Question {
   readonly history: History;
   readonly model: Model | 'list-append' | 'rw-register';
-  readonly judge: (history: History) => CheckResult;
+  readonly judge: (history: History, wanted?: Pick<CheckOptions, 'counterexample'>) => CheckResult;
   /** Whether the level demands that a read sees all that was confirmed before it. */
   readonly isLinearizable: boolean;
   /**

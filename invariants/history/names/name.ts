@@ -5,7 +5,7 @@ import { wrongElements } from '../eventual/elements.ts';
 import { asInfo, needsEachReply } from '../minimize.ts';
 import type { Model } from '../model.ts';
 import { set } from '../models/set.ts';
-import type { CheckResult, Counterexample } from '../result.ts';
+import { type CheckResult, type Counterexample, ONLY_VERDICT } from '../result.ts';
 import { weakenReads } from '../weaken.ts';
 import { LOST_WRITE, firstOf, named, type Anomaly, type Question } from './anomaly.ts';
 import { nameAnswer } from './objects.ts';
@@ -49,7 +49,7 @@ export function withName(result: CheckResult, question: Question): CheckResult {
 
 function isStillMinimal(listed: Counterexample, { model, judge }: Question): boolean {
   const weaken = weakenReads(typeof model === 'string' ? null : model);
-  return needsEachReply(listed, weaken, (less) => judge(less).verdict === 'valid');
+  return needsEachReply(listed, weaken, (less) => judge(less, ONLY_VERDICT).verdict === 'valid');
 }
 
 /** The anomalies of a growing set, or why there is no verdict. See `wrongElements`. */

@@ -7,7 +7,7 @@ import { findWrongTotal } from '../eventual/sums.ts';
 import { label, clientText } from '../explain.ts';
 import { asInfo } from '../minimize.ts';
 import { type Model, canonical, show } from '../model.ts';
-import type { Counterexample } from '../result.ts';
+import { type Counterexample, ONLY_VERDICT } from '../result.ts';
 import { checkSession } from '../session.ts';
 import { APPLIED_TWICE, LOST_WRITE, STALE_READ, SUM_TOO_HIGH, named } from './anomaly.ts';
 import type { Anomaly, Question } from './anomaly.ts';
@@ -143,7 +143,8 @@ function outdated({ history, model, judge, answer, found }: WrongAnswer): Anomal
     .filter((one) => one !== read && one.invokedAt <= end && isRelated(one))
     .map((one) => (one.outcome === 'fail' || isBefore(one) ? one : asInfo(one)));
   const first = soFar.reduce((least, one) => Math.min(least, one.invokedAt), read.invokedAt);
-  if (judge([{ ...read, invokedAt: first }, ...soFar]).verdict !== 'valid') return null;
+  if (judge([{ ...read, invokedAt: first }, ...soFar], ONLY_VERDICT).verdict !== 'valid')
+    return null;
   const text =
     `${label(read, model)} fits only an earlier state, although it began after ` +
     `${label(missed, model)}.`;

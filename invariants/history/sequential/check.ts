@@ -3,8 +3,8 @@ import type { History } from '../../../sim/history/index.ts';
 import { layOut } from '../linearizable/partition.ts';
 import { evidenceOf } from '../evidence.ts';
 import { label } from '../explain.ts';
-import { shrink } from '../minimize.ts';
-import { type Model, canonical } from '../model.ts';
+import { allowanceOf, shrink } from '../minimize.ts';
+import type { Model } from '../model.ts';
 import {
   type Budget,
   type CheckOptions,
@@ -14,6 +14,7 @@ import {
 } from '../result.ts';
 import { type Timeline, never, timelineOf } from '../timeline.ts';
 import { weakenFor } from '../weaken.ts';
+import { ofAllKeys } from './all-keys.ts';
 import { SequentialSearch } from './search.ts';
 
 /**
@@ -26,7 +27,7 @@ export function checkSequential(
   model: Model,
   options: CheckOptions = {},
 ): CheckResult {
-  const whole = wholeOf(model, history);
+  const whole = ofAllKeys(model, history);
   const budget = budgetOf(options);
   const decide = (candidate: History, within: Budget): Decision => search(candidate, whole, within);
   const decision = decide(history, budget);
@@ -41,6 +42,7 @@ export function checkSequential(
     evidenceOf: evidenceOf(model),
     decide,
     mayContinue: budget.mayContinue,
+    allowance: allowanceOf(budget, history, decision.configurations),
   });
   const shown = found.core.filter(({ outcome }) => outcome === 'ok');
   const because = [
@@ -68,36 +70,6 @@ function search(history: History, model: Model, budget: Budget): Decision {
   const found = sequential.run(budget);
   const verdict = found === null ? 'unknown' : found ? 'valid' : 'invalid';
   return { verdict, configurations: sequential.configurations };
-}
-
-/**
- * Turns a partitioned model into one object that holds the state of each key. That is not needed
- * for a single key, or if the model has an operation on all keys.
- */
-function wholeOf(model: Model, history: History): Model {
-  if (model.partitionBy === undefined) return model;
-  const keyOfInput = (input: unknown): string => model.partitionBy?.(input) ?? '';
-  const keys = new Set(history.map(({ input }) => model.partitionBy?.(input)));
-  if (keys.size <= 1 || keys.has(undefined)) return model;
-  const keyOfOne = (state: unknown): string =>
-    model.keyOf === undefined ? canonical(state) : model.keyOf(state);
-  return {
-    name: model.name,
-    initial: {},
-    isPure: (input, output) => model.isPure?.(input, output) ?? false,
-    keyOf(state) {
-      const entries = Object.entries(state as Record<string, unknown>);
-      entries.sort(([a], [b]) => (a < b ? -1 : 1));
-      return canonical(entries.map(([key, held]) => [key, keyOfOne(held)]));
-    },
-    step(state: unknown, input, output) {
-      const held = state as Record<string, unknown>;
-      const key = keyOfInput(input);
-      const before = Object.hasOwn(held, key) ? held[key] : model.initial;
-      const after = model.step(before, input, output);
-      return after === null ? null : { ...held, [key]: after };
-    },
-  };
 }
 
 function programOrder(history: History, model: Model): string[] {

@@ -4,6 +4,7 @@ import {
   checkAndName,
   ConsistencyError,
   checkAsRead,
+  hasLostUpdates,
   models,
   writeEvidence,
 } from '../../../invariants/history/index.ts';
@@ -15,7 +16,7 @@ import type {
 } from '../../../invariants/history/index.ts';
 import { otherNames, promises } from '../../history/formats/index.ts';
 import { toJson } from '../../history/index.ts';
-import { reason, isGap } from '../../reasons/index.ts';
+import { reason, isGap, type Reason } from '../../reasons/index.ts';
 import { during } from '../../support/io/index.ts';
 import { initialOf } from './initial.ts';
 import { hasUnwrittenZero, INITIAL_HINT } from './initial-hint.ts';
@@ -110,17 +111,31 @@ function checkOne({ file, read }: NamedHistory, flags: CheckFlags): Checked {
     const { counterexample } = result;
     if (initial === undefined && counterexample && hasUnwrittenZero(checked, counterexample))
       return { ...checked, hint: INITIAL_HINT };
-    const hasGap = result.verdict === 'valid' && writeEvidence(read.history, initial) === 'unread';
-    return hasGap ? withUnreadWrites(checked, flags) : checked;
+    if (result.verdict !== 'valid') return checked;
+    const gaps: Reason[] = [];
+    if (writeEvidence(read.history, initial) === 'unread') {
+      gaps.push(reason('history-writes-unread', {}, { generatedReads: false }));
+    }
+    if (hasLostRegister(checked, quiescentAt)) gaps.push(reason('eventual-updates-lost', {}));
+    return withGaps(checked, gaps, flags);
   } catch (error) {
     if (error instanceof ConsistencyError) throw new UsageError(`--consistency ${error.message}`);
     throw error;
   }
 }
 
-function withUnreadWrites(checked: Checked, { strict }: CheckFlags): Checked {
-  const gap = reason('history-writes-unread', {}, { generatedReads: false });
-  if (!isGap(gap, parseStrict(strict))) return { ...checked, warnings: [gap] };
+/** The other models are invalid at `eventual` if they lose an update. */
+function hasLostRegister(
+  { read, model, consistency }: Checked,
+  quiescentAt: number | null,
+): boolean {
+  if (consistency !== 'eventual' || quiescentAt === null || typeof model === 'string') return false;
+  return model.access !== undefined && hasLostUpdates(read.history, model, quiescentAt);
+}
+
+function withGaps(checked: Checked, warnings: readonly Reason[], { strict }: CheckFlags): Checked {
+  const gap = warnings.find((one) => isGap(one, parseStrict(strict)));
+  if (gap === undefined) return warnings.length === 0 ? checked : { ...checked, warnings };
   return { ...checked, result: { ...checked.result, verdict: 'unknown', exhausted: gap.message } };
 }
 

@@ -80,6 +80,10 @@ export type PlainKind =
   | 'has-read-of-write'
   /** Writes were confirmed, but no read returned one. */
   | 'no-read-of-write'
+  /** The final reads agree, but lack a confirmed update. */
+  | 'updates-lost'
+  /** The history is valid only because a read that returned undefined says nothing. */
+  | 'read-undefined'
   /** A node decided something. */
   | 'has-decision'
   /** No node did, although the protocol should. */

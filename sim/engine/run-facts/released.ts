@@ -27,6 +27,7 @@ type NewerKind =
   | 'vacuous';
 type NewerFact =
   | 'of-class'
+  | ('updates-lost' | 'read-undefined')
   | `lie-${'delivered' | 'changed' | 'signed' | 'verified'}`
   | ('class-signs' | 'after-malformed-lie' | 'spoiled-accepted')
   | ('vote-for-null' | 'decisions-differ')

@@ -4,7 +4,7 @@
  */
 import { map, models } from '../../../invariants/history/index.ts';
 import type { Model, TransactionModel } from '../../../invariants/history/index.ts';
-import { toModelOperations } from '../../history/index.ts';
+import { toModelOperations, withMeanings } from '../../history/index.ts';
 import type { ClientHistory, History, Operation, TransactionInput } from '../../history/index.ts';
 
 type Checked = Model | TransactionModel;
@@ -26,7 +26,7 @@ const VOCABULARIES: Readonly<Record<string, Vocabulary>> = {
   counter: { types: ['add', 'read'], workload: 'counter' },
   set: { types: ['add', 'remove', 'contains', 'read'] },
   queue: QUEUES,
-  bank: { types: ['transfer', 'balances'] },
+  bank: { types: ['transfer', 'balances'], workload: 'bank' },
   mutex: LOCKS,
   'fenced-lock': LOCKS,
 };
@@ -48,7 +48,7 @@ export function fitted(history: History, model: Checked): [History, Checked] | s
   // The workload `register` has one register for each key.
   const hasCommands = translated.some((one, i) => typeOf(one) !== typeOf(history[i] as Operation));
   const isKeyed = workload === 'register' && hasCommands;
-  return [translated, isKeyed ? map(model.initialValue) : model];
+  return [withMeanings(translated, model.name), isKeyed ? map(model.initialValue) : model];
 }
 
 /** A user's model may have the name of a built-in one, or extend it, so this goes by `step`. */

@@ -1,4 +1,5 @@
 /** The history formats: detects the format of a text and reads it. */
+import { withMeanings } from '../index.ts';
 import { readEtcdLog } from './etcd-log.ts';
 import { readEdn, readJepsenJson } from './jepsen.ts';
 import { operationStart, readJepsenLog } from './jepsen-log.ts';
@@ -20,7 +21,10 @@ export const formats: Readonly<Record<FormatName, Reader>> = {
   'jepsen-log': readJepsenLog,
   edn: readEdn,
   'jepsen-json': readJepsenJson,
-  'json-lines': readJsonLines,
+  'json-lines'(text, model) {
+    const read = readJsonLines(text, model);
+    return { ...read, history: withMeanings(read.history, read.object) };
+  },
 };
 
 const event = String.raw`\S+\s+:(?:invoke|ok|fail|info)\s+`;

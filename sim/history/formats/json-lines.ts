@@ -1,5 +1,5 @@
 /** Schism's own format: one JSON operation per line. */
-import { toJson, type History, type Operation, type Value } from '../index.ts';
+import { inLongForm, toJson, type History, type Operation, type Value } from '../index.ts';
 import { eachJson } from './json.ts';
 import { wrongOperation } from './own-schema.ts';
 import { guessModel, otherNames } from './models.ts';
@@ -61,7 +61,9 @@ function complete(operation: Operation): Operation {
   if (outcome === 'info') return { ...operation, completedAt: null };
   if (outcome === 'fail') return { ...operation, completedAt: completedAt ?? null };
   const isId = (input as { readonly type?: unknown }).type === 'generate';
-  return isId ? { ...operation, input: { ...(input as object), id: output } } : operation;
+  if (isId) return { ...operation, input: { ...(input as object), id: output } };
+  const answer = inLongForm(input as object, output);
+  return answer === output ? operation : { ...operation, output: answer };
 }
 
 /** In this format a queue is FIFO (vocabulary.ts). */

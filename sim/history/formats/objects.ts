@@ -36,7 +36,9 @@ export function objectInterpreter(
     }
     const value = isGiving ? givenValue(invoked, completed, later, expect) : null;
     const type = completed?.type;
-    const outcome = type === 'ok' || type === 'fail' ? type : 'info';
+    const isRefused = invoked.f === 'transfer' && type === 'ok' && completed?.value === false;
+    const ended = type === 'ok' || type === 'fail' ? type : 'info';
+    const outcome = isRefused ? 'fail' : ended;
     if (outcome === 'fail' && isGiving && value === null) return null;
     const wrong = word.argument?.(value) ?? null;
     if (wrong !== null) {

@@ -9,6 +9,8 @@ export interface Note {
   readonly input: Plain;
   readonly outcome: 'ok' | 'fail' | 'info';
   readonly output: Plain;
+  /** The call returned undefined, which `output` shows as null. */
+  readonly isUndefined?: true;
   /** Why the result could not be recorded. */
   readonly noData?: string;
 }

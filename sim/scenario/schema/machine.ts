@@ -121,6 +121,7 @@ const earlierBehaviours = [
   'early_deadlines',
   'still_clocks',
   'uncounted_429',
+  'ignored_nulls',
 ] as const;
 
 export type EarlierBehaviour = (typeof earlierBehaviours)[number];
@@ -207,6 +208,13 @@ const mapping = z.strictObject({
       "true: a test's client does not count the 429 of error-reply as a failed request. " +
         'Schism sets it to replay a trace of version 0.9.0.',
     ),
+  ignored_nulls: z
+    .boolean()
+    .optional()
+    .describe(
+      'true: a read of null fits every counter and set, and a transfer that answers false counts ' +
+        'as done. Schism sets it to replay a run of version 0.13.0 or earlier.',
+    ),
   timers_by_time: z
     .boolean()
     .optional()
@@ -250,6 +258,7 @@ export type MachinePlan = Readonly<Record<MachineBehaviour, z.output<typeof sett
   readonly early_deadlines?: boolean;
   readonly still_clocks?: boolean;
   readonly uncounted_429?: boolean;
+  readonly ignored_nulls?: boolean;
 };
 
 /** What the contracts allow and `machine: linux` leaves out. A run logs each occurrence. */

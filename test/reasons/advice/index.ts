@@ -4,6 +4,7 @@ import { ofBlindChecks } from './blind.ts';
 import { ofChecks } from './checks.ts';
 import { ofFaults } from './faults.ts';
 import { ofHits } from './hits.ts';
+import { ofHistories } from './histories.ts';
 import { ofPrograms } from './programs.ts';
 import type { Advice, Case } from './row.ts';
 import { ofRules } from './rules.ts';
@@ -16,6 +17,7 @@ export const advice: Advice = {
   ...ofChecks,
   ...ofFaults,
   ...ofHits,
+  ...ofHistories,
   ...ofPrograms,
   ...ofRules,
   ...ofSearches,

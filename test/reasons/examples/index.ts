@@ -4,6 +4,7 @@ import { ofBlindChecks } from './blind.ts';
 import { ofChecks } from './checks.ts';
 import { ofEntryPoints } from './entry-points.ts';
 import { ofHits } from './hits.ts';
+import { ofHistories } from './histories.ts';
 import { ofModules } from './modules.ts';
 import { ofPrograms } from './programs.ts';
 import { ofRaft } from './raft.ts';
@@ -15,6 +16,7 @@ export const examples: Examples = {
   ...ofHits,
   ...ofModules,
   ...ofChecks,
+  ...ofHistories,
   ...ofPrograms,
   ...ofRaft,
   ...ofRules,

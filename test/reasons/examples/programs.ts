@@ -14,7 +14,7 @@ const FOUR = { ...APP, programs: { app: { run: './app.cjs', count: 4 } } };
 export const PAUSE = { at: '800ms', pause: 'app', for: '10ms' };
 
 /** A client that makes these operations, one after the other. */
-function operating(calls: readonly string[], more: object = {}): Example {
+export function operating(calls: readonly string[], more: object = {}): Example {
   const source = `const { operation } = require('schism/observe'); ${IDLE}
     (async () => { ${calls.map((call) => `await operation(${call});`).join('\n')} })();`;
   return run({ ...APP, ...more }, app(source));

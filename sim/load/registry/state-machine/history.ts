@@ -126,7 +126,7 @@ class HistoryMonitor implements Monitor {
     const anomaly = anomalyOf(result, {
       history,
       model,
-      judge: (some) => this.checkHistory(some),
+      judge: (some, wanted) => this.checkHistory(some, wanted?.counterexample),
       isLinearizable: this.check === checkLinearizable,
     });
     // In version 0.6.0 the key was the message, in which the client `script` counted as a value.
@@ -137,12 +137,12 @@ class HistoryMonitor implements Monitor {
       textOf: (one) => describeOperation(one, model),
       withOthers: acceptsFailures(world),
     });
-    const isInvalid = (earlier: History) => this.checkHistory(earlier).verdict === 'invalid';
+    const isInvalid = (earlier: History) => this.checkHistory(earlier, false).verdict === 'invalid';
     return dated(finding, history, world, isInvalid);
   }
 
   /** Each step calls the user's `apply`, which is slow, so the number of steps is limited. */
-  private checkHistory(history: History): ReturnType<Check> {
+  private checkHistory(history: History, counterexample = true): ReturnType<Check> {
     let left = MAX_STEPS_PER_OPERATION * Math.max(history.length, WINDOW);
     const step: Model['step'] = (...given) => {
       left--;
@@ -152,7 +152,7 @@ class HistoryMonitor implements Monitor {
     const mayContinue = () => left > 0;
     const budget = left;
     const result = this.check(history, model, { mayContinue, counterexample: false });
-    if (result.verdict !== 'invalid') return result;
+    if (result.verdict !== 'invalid' || !counterexample) return result;
     // Shrinking checks thousands of invalid histories, so limit the work on the counterexample too.
     left = budget - left + COUNTEREXAMPLE_STEPS;
     return this.check(history, model, { mayContinue });

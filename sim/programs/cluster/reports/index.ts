@@ -102,5 +102,7 @@ function noteOf(
   }
   if (id === undefined) throw bad(`operation ${key} is not open`);
   delete reporter.open[key];
-  return { id, input: null, outcome, output, ...(typeof noData === 'string' && { noData }) };
+  const note: Note = { id, input: null, outcome, output };
+  if (typeof noData === 'string') return { ...note, noData };
+  return 'output' in fields ? note : { ...note, isUndefined: true };
 }

@@ -26,7 +26,8 @@ const door: Door = {
   end(id, outcome, output) {
     const { world } = running();
     try {
-      world.note({ id, input: null, outcome, output: plain(output, 'the answer') });
+      const note = { id, input: null, outcome, output: plain(output, 'the answer') };
+      world.note(output === undefined ? { ...note, isUndefined: true } : note);
     } catch (error) {
       // Do not throw: the program would mistake it for a failed operation. The checker reports it.
       world.note({ id, input: null, outcome, output: null, noData: (error as Error).message });

@@ -32,7 +32,8 @@ const door: Door = {
   },
   end(id, outcome, output) {
     try {
-      report({ operation: nameOf(id), outcome, output: plain(output, 'the answer') });
+      const answer = output !== undefined && { output: plain(output, 'the answer') };
+      report({ operation: nameOf(id), outcome, ...answer });
     } catch (error) {
       // Do not throw: the program would mistake it for a failed operation. The checker reports it.
       report({ operation: nameOf(id), outcome, noData: (error as Error).message });

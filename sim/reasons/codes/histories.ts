@@ -1,0 +1,21 @@
+/** The codes about what a valid history leaves in doubt. */
+import type { Row } from '../row.ts';
+
+export const historyRows = {
+  'eventual-updates-lost': {
+    message: [
+      'the final reads agree, but they lack updates that were confirmed;',
+      'store each update before its confirmation, and keep it in every merge',
+    ],
+    isGap: true,
+    since: '0.14.0',
+  },
+  'history-read-without-value': {
+    message: [
+      'the call of a read returned no value, and the history is invalid if that means an empty',
+      'counter or set; return null for a missing one, and let a call that has failed throw',
+    ],
+    isGap: true,
+    since: '0.14.0',
+  },
+} as const satisfies Record<string, Row>;
