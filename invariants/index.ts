@@ -8,6 +8,7 @@ export { diskOf, hasLostSyncedData, nodeIdOf } from './nodes.ts';
 export { Positions } from './positions.ts';
 export { ProgressMonitor, timeoutsMs, type Mark, type Progress } from './progress.ts';
 export { areConnected, isSplit, reaches } from './history/index.ts';
+export { sameData, sameDataOf, type Replica } from './same-data.ts';
 export { Settled } from './settled.ts';
 export { noStall, type Wait } from './stalls.ts';
 export { Stateless } from './stateless.ts';

@@ -14,7 +14,11 @@ test.each([3, 5])('Raft is safe and live on %i nodes', { timeout: 600_000 }, asy
   const cluster = subject({
     protocol: './consensus/node.ts',
     cluster_config: { nodes },
-    invariants: ['liveness/every-member-decides', 'liveness/idle-members-catch-up'],
+    invariants: [
+      'consensus/same-data',
+      'liveness/every-member-decides',
+      'liveness/idle-members-catch-up',
+    ],
     total_outages: true,
   });
   const anyRun = schedules(cluster, { strict: '${CURRENT_RELEASE}' });
@@ -28,8 +32,8 @@ protocol: ./node.ts
 cluster_config: { nodes: 3 }
 # A search also cuts the power of all nodes, and the whole network for ten minutes.
 total_outages: true
-# A search warns of a stall. The next line makes that a failure, and is only for searches.
-# invariants: [liveness/every-member-decides]
+# The next line compares the nodes' data, and makes a stall a failure. It is only for searches.
+# invariants: [consensus/same-data, liveness/every-member-decides]
 `;
 
 const ELECTION_TEST = `${IMPORTS}

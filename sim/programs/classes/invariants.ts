@@ -1,5 +1,6 @@
 /** Chooses the invariants that the observation of a node allows. */
 import { anyRaft, everyNode, frozenAgreement, type Decisions } from '../../../invariants/index.ts';
+import { sameDataOf } from '../../../invariants/index.ts';
 import type { ServerObservation, VoteSource } from '../../../invariants/index.ts';
 import type { Invariant, Monitor, World, WorldView } from '../../engine/index.ts';
 import { clusterDecides, decidesAfterLies, everyMemberDecides } from '../../faults/index.ts';
@@ -9,6 +10,7 @@ import { compareCommands, comparingHiddenFields } from './hidden-fields.ts';
 import { shapeOf } from './observation.ts';
 import type { Probed } from './probe.ts';
 import type { ClassState } from './protocol.ts';
+import { replicaIn } from './replica.ts';
 
 export interface Checks {
   readonly invariants: readonly Invariant[];
@@ -46,7 +48,8 @@ export function invariantsFor(code: ClassCode, probed: Probed): Checks {
     probed.takesCommands && showsDecisions
       ? [everyMemberDecides, clusterDecides, decidesAfterLies]
       : [];
-  if (shape === 'other') return { invariants: agreed, unpromised: progress, voters };
+  const onRequest = showsDecisions ? [sameDataFor(code), ...progress] : [];
+  if (shape === 'other') return { invariants: agreed, unpromised: onRequest, voters };
   const { invariants, unpromised } = anyRaft(true, {
     ...everyNode,
     read: syncedObservation,
@@ -57,9 +60,16 @@ export function invariantsFor(code: ClassCode, probed: Probed): Checks {
   const applies = ({ id }: Invariant) => shape === 'raft' || id === 'raft/election-safety';
   return {
     invariants: [...invariants.filter(applies), ...agreed],
-    unpromised: [...unpromised, ...progress],
+    unpromised: [...unpromised, ...onRequest],
     voters,
   };
+}
+
+function sameDataFor(code: ClassCode): Invariant {
+  return sameDataOf((world, node) => {
+    const seen = inputsAt(world, node)?.last?.seen ?? null;
+    return seen === null ? null : replicaIn(code, seen);
+  });
 }
 
 /** A first block, which all nodes have from the start, does not show that they can agree. */

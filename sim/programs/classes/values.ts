@@ -106,9 +106,10 @@ function copyFields(value: Fields, old: Plain | undefined, replace: Replace, dep
   return copied;
 }
 
-/** Schism's own invariants compare decisions and Raft's logs between nodes. */
+/** Schism's own invariants compare decisions, applied data and Raft's logs between nodes. */
 function replaceFor(observation: Fields, name: string): Replace {
   if (name === 'decisions') return decided;
+  if (name === 'appliedData') return applied;
   return name === 'log' && 'commitIndex' in observation ? logged : simplified;
 }
 
@@ -180,6 +181,11 @@ function decided(value: unknown, depth: number): unknown {
 /** As `decided`. A log is long, so an unchanged part without hidden fields is examined once. */
 function logged(value: unknown, depth: number): unknown {
   return decided(value, depth);
+}
+
+/** As `simplified`, but the field itself is compared too, so a `Set` there is sorted. */
+function applied(value: unknown, depth: number): unknown {
+  return simplified(value, depth + 1);
 }
 
 /** The cause of an error, the cause of that, and so on. */
