@@ -199,7 +199,7 @@ class Observed implements Monitor, WarningSource {
     }
     const before = last?.incarnation === incarnation ? last : UNSEEN;
     if (observation === before.observation) return null;
-    if (isCurrent && decidesBeforeSync(world, node, observation)) return null;
+    if (isCurrent && decidesBeforeSync(world, node, before.observation, observation)) return null;
     const name = nodeIdOf(world, node);
     const state = copyOf(observation, before, incarnation, name);
     this.copies[node] = state;
@@ -313,16 +313,25 @@ class Observed implements Monitor, WarningSource {
 
 /**
  * Whether a sole voter leads while its messages wait for a write. It needs no reply to elect itself
- * or to commit, so a crash may take back either before anyone has heard of it.
+ * or to commit, so a crash may take back either before anyone has heard of it. The same step may
+ * have added other voters, so those of `before` count too.
  */
-function decidesBeforeSync(world: WorldView, node: number, seen: ServerObservation): boolean {
+function decidesBeforeSync(
+  world: WorldView,
+  node: number,
+  before: ServerObservation | null,
+  seen: ServerObservation,
+): boolean {
   if (!seen.leads || world.nodes[node]?.waitsForDisk !== true) return false;
+  const { syncsSingly, showsMixedStates } = (world as Partial<World>).config?.disk ?? {};
   // The source of a class already holds back what follows an open write.
-  if ((world as Partial<World>).config?.disk.syncsSingly === true) return false;
+  if (syncsSingly === true) return false;
   const name = nodeIdOf(world, node);
-  const { electorates = [world.nodeIds] } = seen;
-  const voters = electorates.flat();
-  return voters.length > 0 && voters.every((voter) => voter === name);
+  const isSoleVoter = ({ electorates = [world.nodeIds] }: ServerObservation): boolean => {
+    const voters = electorates.flat();
+    return voters.length > 0 && voters.every((voter) => voter === name);
+  };
+  return isSoleVoter(seen) || (before !== null && showsMixedStates !== true && isSoleVoter(before));
 }
 
 const UNSEEN: Copy = {

@@ -15,7 +15,7 @@ const LAST_KERNEL_WITH_MINIMAL_PROC = 3;
 const LAST_WITHOUT_LABELS = '0.11.0';
 /** Up to this one, lies to a class did not look inside a header. */
 const LAST_WITHOUT_HEADERS = '0.12.0';
-/** Up to this one, invariants saw the later voters and snapshot of a class before its write. */
+/** Up to this one, invariants saw the later voters and snapshot of a Raft before its write. */
 const LAST_WITH_MIXED_STATES = '0.13.0';
 /** Up to this one, overlapping faults ended each other, and drawn ones left their bounds. */
 const LAST_WITH_EARLIER_FAULTS = '0.13.0';
@@ -122,9 +122,10 @@ export const earlierRows: readonly EarlierRow[] = [
     edits: () => [...IGNORING_HEADERS],
   },
   {
-    name: 'the state between two writes of a class mixes fields',
+    name: "a user's Raft is judged by the end of a step whose write is open",
     onlyToReplay: true,
-    isIn: ({ release }, written) => isUpTo(release, LAST_WITH_MIXED_STATES) && isClass(written),
+    isIn: ({ release }, written) =>
+      isUpTo(release, LAST_WITH_MIXED_STATES) && (isClass(written) || isModule(written)),
     edits: () => setting({ mixed_states: true }, 'disk'),
   },
   {

@@ -66,7 +66,7 @@ export const keyUses: Readonly<Record<ScenarioKey, readonly KindOfNodes[]>> = {
   'disk.sync_ms': ALL,
   'disk.synced_start': WITH_PHASES,
   'disk.grouped_writes': ['class'],
-  'disk.mixed_states': ['class'],
+  'disk.mixed_states': ['module', 'class'],
 
   workload: [...PROTOCOLS, 'adapter'],
   adapter_workload: ['adapter'],

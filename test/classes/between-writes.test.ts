@@ -54,3 +54,23 @@ slow.each([
   const lossy = source.replace('writeSync(s)', 'writeSync({ ...s, log: [], snapshot })');
   expect((await run(lossy, crashAt(150))).text).toContain(`✗ ${id}`);
 });
+
+slow('the sole voter of a protocol may add another before its write ends', async () => {
+  const source = `export const protocol = {
+    name: 'growing', durable: ['term', 'log', 'voters'], onMessage: {}, onRequest() {},
+    start(durable, _options, effects) {
+      if (effects.self === 'n1') effects.setTimer('lead', 100, 100);
+      return { term: 0, log: [], voters: ['n1'], ...durable, role: 'follower', commitIndex: 0 };
+    },
+    onTimer: {
+      lead(s, effects) {
+        s.log.push({ term: ++s.term, command: effects.now() });
+        Object.assign(s, { role: 'leader', commitIndex: s.log.length, voters: ['n1', 'n2'] });
+        effects.persist();
+      },
+    },
+    observe: (s) => ({ ...s, electorates: [s.voters] }),
+  };`;
+  expect((await run(source, crashAt(105))).text).not.toContain('✗');
+  expect((await run(source, crashAt(105, { mixed_states: true }))).code).toBe(1);
+});

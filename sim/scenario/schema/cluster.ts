@@ -155,9 +155,9 @@ export const diskConfig = z
       .boolean()
       .optional()
       .describe(
-        "true: between two writes of one step, Raft's invariants see the voters and the snapshot " +
-          'that a class has after the step. Schism sets it to replay a trace of version 0.13.0 ' +
-          'or earlier.',
+        'true: while a write of your Raft is open, its invariants go by the voters and the ' +
+          'snapshot that it has after the step. Schism sets it to replay a trace of version ' +
+          '0.13.0 or earlier.',
       ),
   })
   .describe('The disks of all nodes.');

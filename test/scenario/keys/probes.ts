@@ -129,7 +129,9 @@ export function probesFor(kind: KindOfNodes): Readonly<Record<ScenarioKey, Probe
     'disk.grouped_writes': { value: true },
     'disk.mixed_states': {
       value: true,
-      ...(kind === 'class' && { read: (subject) => worldOf(subject).disk.showsMixedStates }),
+      ...((kind === 'class' || kind === 'module') && {
+        read: (subject) => worldOf(subject).disk.showsMixedStates,
+      }),
     },
 
     workload: { value: { clients: 4 } },
