@@ -62,6 +62,20 @@ test.each([
   expect(unusedKeys(scenario)).toEqual(others.map((beside) => ({ key: 'total_outages', beside })));
 });
 
+slow.each([
+  ['raft', 'counter'],
+  ['multi-paxos', 'append'],
+  ['range-partitioning', 'counter'],
+])('no retry of %s with the operations %s outlives its session', (protocol, operations) => {
+  const retry = { idempotency: { dedup_window_seconds: 30 } };
+  const right = search({ protocol, retry, workload: { clients: 3, operations } });
+  let longRuns = 0;
+  const count = ({ now }: World) => void (longRuns += Number(now >= LONG_OUTAGE_US));
+  const { found } = explore({ ...right, count, portfolio: only(outage) }, { runs: 100 });
+  expect(found).toBeNull();
+  expect(longRuns).toBeGreaterThan(30);
+});
+
 slow('most power cuts outlast the messages in flight', () => {
   const { makeWorld, scope } = search({ duration: '20s' });
   const runs = outage.begin(new SearchContext(makeWorld, scope, '1'));

@@ -198,7 +198,7 @@ export const layers: readonly Layer[] = [
     folder: 'sim/evidence',
     may: sim('advisor registry metrics trace scenario reasons faults history values engine io'),
   },
-  { folder: 'sim/search', may: sim('trace faults engine') },
+  { folder: 'sim/search', may: sim('trace faults history engine') },
   { folder: 'sim/search/model-checker', may: sim('engine') },
   { folder: 'sim/search/shrink', may: sim('scenario search trace faults values engine') },
   {

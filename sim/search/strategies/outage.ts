@@ -3,9 +3,10 @@
  * network. Other strategies keep a quorum, and end long before a session does.
  */
 import { ChoiceClass, Choices, leftOf, overdueBefore, run } from '../../engine/index.ts';
-import { valueOf } from '../../engine/index.ts';
+import { EventKind, valueOf } from '../../engine/index.ts';
 import type { Enabled, FaultAction, Strategy, World } from '../../engine/index.ts';
 import { hasLog } from '../../faults/index.ts';
+import { recorderOf } from '../../history/index.ts';
 import { ScopedBounds } from '../bounds.ts';
 import { observationOf } from '../observation.ts';
 import { loseMessages } from '../phases/losses.ts';
@@ -25,6 +26,7 @@ const REQUEST_ONE_IN = 16;
 const BRIEF_CUT_ONE_IN = 4;
 /** The clients need operations before and after the outage. */
 const OPERATIONS_FACTOR = 3;
+const DRAIN_HORIZONS = 8;
 
 export const outage: SearchStrategy = {
   name: 'outage',
@@ -49,6 +51,8 @@ class Outage implements Strategy {
   private readonly rng: Rng;
   private readonly world: World;
   private readonly firstEvent: number;
+  /** No operation begins, and the run pauses once all have ended. */
+  private isDraining = false;
 
   constructor(context: SearchContext, choices: Choices, number: number, watch?: Watch) {
     this.context = context;
@@ -74,14 +78,16 @@ class Outage implements Strategy {
   begin(): void {}
 
   choose(enabled: Enabled): number {
+    const { isDraining } = this;
+    if (isDraining && !hasOpenOperation(this.world)) return -1;
     const requests: number[] = [];
     let first = -1;
     let earliest = Infinity;
     for (let i = 0; i < (enabled.ends[ChoiceClass.timer] as number); i++) {
       const event = enabled.at(i);
       if (event === null) {
-        requests.push(i);
-      } else if (event.at < earliest) {
+        if (!isDraining) requests.push(i);
+      } else if (event.at < earliest && !(isDraining && event.kind === EventKind.invoke)) {
         first = i;
         earliest = event.at;
       }
@@ -113,11 +119,26 @@ class Outage implements Strategy {
   /** Timeouts fire for a while. The rest of the outage passes at once, as if all nodes paused. */
   private cutNetwork(): Played {
     const { world, rng } = this;
+    const restUs = this.drain() ? LONG_OUTAGE_US : 0;
     loseMessages(world);
-    this.perform({ kind: 'partition', sides: world.nodeIds.map((node) => [node]) });
+    const clients = world.clients.length === 0 ? [] : [world.clients.map(({ id }) => id)];
+    this.perform({ kind: 'partition', sides: [...world.nodeIds.map((id) => [id]), ...clients] });
     this.goOn(rng.below(this.context.scope.horizon >> 1));
-    this.perform({ kind: 'heal', what: 'partitions' }, world.now + LONG_OUTAGE_US);
+    this.perform({ kind: 'heal', what: 'partitions' }, world.now + restUs);
     return this.recover();
+  }
+
+  /**
+   * Lets the open operations end, and returns whether the outcome of all is known. Otherwise a
+   * client or a node could repeat one after its session has expired, and no protocol with sessions
+   * promises to notice that.
+   */
+  private drain(): boolean {
+    const { world } = this;
+    this.isDraining = true;
+    this.goOn(DRAIN_HORIZONS * this.context.scope.horizon);
+    this.isDraining = false;
+    return !hasOpenOperation(world) && (recorderOf(world)?.outcomes().info ?? 0) === 0;
   }
 
   private recover(): Played {
@@ -158,6 +179,10 @@ class Outage implements Strategy {
       world.perform(next);
     }
   }
+}
+
+function hasOpenOperation({ clients }: World): boolean {
+  return clients.some(({ open }) => open !== null);
 }
 
 /** Whether all nodes agree on the voters, and have decided and written their whole log. */
