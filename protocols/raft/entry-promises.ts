@@ -28,6 +28,7 @@ export function raftPromises(
         catchesUp(options, roundTripMs);
   return {
     progress,
+    survivesLastingCut: options.preVote && options.checkQuorum,
     onRequest: [redirectExpires.id],
     ...(options.reads === 'local' && { consistency: 'nothing' }),
   };

@@ -21,6 +21,8 @@ const DESCRIPTIONS: Readonly<Record<string, string>> = {
   'leader-changes':
     'A timed run deposes each new leader of [a Raft server](../your-raft.md) early in its term.',
   liveness: 'After a random walk, the faults end for a quorum, which must then make progress.',
+  'extra-faults':
+    'Timed runs with the kinds of `extra_faults`, aimed at writes and at new types of broadcasts.',
   outage: 'After a calm stretch, all nodes lose power, or the network fails for ten minutes.',
   paced: 'A timed run of programs has one fault after another, each at a step of a request.',
   pct: 'Chains of messages have random priorities, which change at a few points.',

@@ -25,6 +25,8 @@ interface Named {
   readonly isDrawn: boolean;
   /** The model has left it out, because the test has no place for it. */
   readonly isLeftOut?: boolean;
+  /** No other code tells that it was never injected. */
+  readonly isExtra?: boolean;
 }
 
 export function idleFaultWarnings(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
@@ -32,14 +34,20 @@ export function idleFaultWarnings(scenario: Scenario, tally: Readonly<Tally>): R
   const effects = effectsIn(tally);
   // A single run draws only a few faults, so it need not hit with every kind.
   const judgesDrawn = (tally.runs ?? 0) > 1 || Object.keys(hitsIn(tally)).length === 0;
-  const all = [...ofModel(scenario), ...ofRandomFaults(scenario), ...ofEntries(scenario)];
+  const all = [
+    ...ofModel(scenario),
+    ...(tally.searched === undefined ? [] : ofExtraFaults(scenario)),
+    ...ofRandomFaults(scenario),
+    ...ofEntries(scenario),
+  ];
   const warnings = new Map<string, Reason>();
   for (const named of all) {
     const own = effects.filter(named.covers);
     if (warnings.has(named.name) || own.some(({ hasHit }) => hasHit)) continue;
     const mayHit = named.isLeftOut !== true && mayHave(subject, named.target);
     // Other codes tell of a kind that could have been injected, and was not.
-    if (mayHit && (own.length === 0 || (named.isDrawn && !judgesDrawn))) continue;
+    const isToldElsewhere = own.length === 0 && named.isExtra !== true;
+    if (mayHit && (isToldElsewhere || (named.isDrawn && !judgesDrawn))) continue;
     const { instead, purpose } = substituteFor(named.target, subject);
     const data = { kind: named.name, needs: named.target.needs, instead };
     const advice = `${instead.map((kind) => `\`${kind}\``).join(' or ')} ${purpose}`;
@@ -77,6 +85,19 @@ function ofModel(scenario: Scenario): Named[] {
     // For programs, a `destroy` may have become a `wipe`.
     isLeftOut: model[name] === undefined && name !== 'destroy',
   }));
+}
+
+function ofExtraFaults({ extra_faults: names = [], programs }: Scenario): Named[] {
+  return (programs === undefined ? names : []).map((name) => {
+    const isOwnKind = name === 'cut-broadcast' || name === 'lasting-cut';
+    return {
+      name,
+      target: targetOf(isOwnKind ? ({ kind: name } as Fault) : typicalFaultOf(name)),
+      covers: (effect) => (isOwnKind ? effect.kind === name : modelNamesOf(effect).includes(name)),
+      isDrawn: true,
+      isExtra: true,
+    };
+  });
 }
 
 function ofRandomFaults({ random_faults: random }: Scenario): Named[] {

@@ -15,6 +15,7 @@ import { unexplainedErrors } from './excused.ts';
 import { catalogue } from '../load/registry/index.ts';
 import { lieWarnings } from './lies.ts';
 import { inEveryRun, runsByCheck, untestedIn } from './outcomes.ts';
+import { maelstromWarnings } from './maelstrom.ts';
 import { progressWarnings } from './progress.ts';
 import { raftReasons } from './raft-inconclusive.ts';
 import { reason, rowOf, type Reason, isStrict } from '../reasons/index.ts';
@@ -86,6 +87,7 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
       reason('symbol-not-compared', { values, field }),
     ),
     ...lieWarnings(scenario, tally),
+    ...maelstromWarnings(scenario, tally),
     ...backlogWarnings(tally),
     ...blindCheckGaps(tally),
     ...slowPackageWarnings(tally),

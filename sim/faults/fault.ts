@@ -304,8 +304,26 @@ export type ReleasedFault =
   | LieFault
   | ByzantineNodeFault;
 
+/** The node crashes within the step just before, after `sent` of that step's messages. */
+export type CutBroadcastFault = {
+  readonly kind: 'cut-broadcast';
+  readonly node: string;
+  readonly sent: number;
+  /** Once it is performed: the receivers of the other messages. */
+  readonly missed?: readonly string[];
+};
+
+/** A `one-way` partition under which a quorum with sound links still owes progress. */
+type LastingCutFault = {
+  readonly kind: 'lasting-cut';
+  readonly from: readonly NodeRef[];
+  readonly to: readonly NodeRef[];
+};
+
 export type Fault =
   | ReleasedFault
+  | CutBroadcastFault
+  | LastingCutFault
   | DestroyFault
   | CorruptFault
   | StallFault

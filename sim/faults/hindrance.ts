@@ -30,6 +30,8 @@ export interface Tolerance {
   readonly harmlessUs: number;
   /** The disks outside one quorum do not matter, and neither do the links of clients. */
   readonly needsOnlyQuorum: boolean;
+  /** Nor do the partitions beside a quorum whose own links are sound. */
+  readonly ignoresLastingCuts: boolean;
 }
 
 type LinkFault = Pick<LinkRule, 'touches'> & { readonly fault: FaultAction | null };
@@ -75,7 +77,9 @@ export function disturbanceIn(world: World, tolerance: Tolerance | null): Excuse
   const stalls = world.network.inForce
     .filter((rule) => rule instanceof StallRule)
     .map(({ touches }) => ({ touches, fault: latestFault(world, 'stall') }));
-  const links = [...activePartitions(world).map(asLinkFault), ...stalls, ...slowLinks];
+  const ignoresCuts = tolerance?.ignoresLastingCuts === true && hasSoundQuorum(world);
+  const partitions = ignoresCuts ? [] : activePartitions(world);
+  const links = [...partitions.map(asLinkFault), ...stalls, ...slowLinks];
   const troubles = workingGroups(world).map(
     (group) => linkTroubleOf(group, links) ?? nodeTroubleOf(world, group, tolerance),
   );
@@ -111,6 +115,21 @@ function linkRulesIn({ network }: World): LinkRule[] {
 
 function asLinkFault({ fault, severs }: PartitionRule): LinkFault {
   return { fault, touches: severs };
+}
+
+/** Whether the running nodes of some quorum all reach each other, in both directions. */
+function hasSoundQuorum(world: World): boolean {
+  const partitions = activePartitions(world);
+  const decides = quorumTestOf(world);
+  const isCut = (a: number, b: number): boolean =>
+    a !== b && partitions.some(({ severs }) => severs(a, b));
+  const hasOneAmong = (nodes: readonly number[]): boolean => {
+    if (!decides(nodes)) return false;
+    // One end of any cut link has to go.
+    const [ends] = nodes.flatMap((a) => nodes.filter((b) => isCut(a, b)).map((b) => [a, b]));
+    return ends?.some((end) => hasOneAmong(nodes.filter((node) => node !== end))) ?? true;
+  };
+  return hasOneAmong(runningIn(world));
 }
 
 /** The groups of running nodes that no partition divides, and from which progress could come. */

@@ -125,3 +125,5 @@ export { fieldOf, hasLog } from './members/goal.ts';
 export { clusterDecides, decidesAfterLies } from './members/monitor.ts';
 export { everyMemberDecides, LOG_STAYS_BEHIND } from './members/monitor.ts';
 export { stallSoFar } from './members/monitor.ts';
+export { sendsOf } from './effects/cut-broadcast.ts';
+export type { ExtraFault } from './model.ts';

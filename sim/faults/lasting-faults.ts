@@ -1,7 +1,7 @@
 /** What becomes of the checks of progress while faults stay in force. */
 import { isEventuallyRule, noteOutcome, STALL_EXCUSED, stallCheckOf } from '../engine/index.ts';
 import { stopsAt, type Director, type World } from '../engine/index.ts';
-import type { Excuse } from './hindrance.ts';
+import { latestFault, type Excuse } from './hindrance.ts';
 import { faultText } from './kinds/table.ts';
 import { isMemberCheck } from './members/checks.ts';
 import { excuseIn } from './owed.ts';
@@ -54,8 +54,10 @@ export function excusesStall(world: World, invariant: string, isExpected: boolea
 function excuseOfStall(world: World, id: string, isExpected: boolean): Excuse | null {
   // A search adds these checks to a run that does not list them.
   const isAdded = id === PROGRESS || isMemberCheck(id);
-  const check = stallCheckOf(world.config, id) ?? (isAdded ? { needsOnlyQuorum: true } : null);
-  if (check === null) return null;
-  if ((world.director?.lasting ?? 0) > 0) return excuseIn(world) ?? excuseIn(world, check);
-  return isExpected || isEventuallyRule(id) ? null : excuseIn(world, check);
+  const stated = stallCheckOf(world.config, id) ?? (isAdded ? { needsOnlyQuorum: true } : null);
+  if (stated === null) return null;
+  if (id === PROGRESS && latestFault(world, 'lasting-cut') !== null)
+    return excuseIn(world, { needsOnlyQuorum: true, ignoresLastingCuts: true });
+  if ((world.director?.lasting ?? 0) > 0) return excuseIn(world) ?? excuseIn(world, stated);
+  return isExpected || isEventuallyRule(id) ? null : excuseIn(world, stated);
 }

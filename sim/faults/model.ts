@@ -29,6 +29,9 @@ export type ReleasedFaultName = Exclude<
   | 'error-reply'
 >;
 
+/** A kind that `extra_faults` can name. */
+export type ExtraFault = FaultName | 'cut-broadcast' | 'lasting-cut';
+
 /** The nodes that each kind may hit. A kind that is absent is not allowed. */
 export type FaultModel = { readonly [Name in FaultName]?: readonly string[] };
 

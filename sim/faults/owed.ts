@@ -13,7 +13,10 @@ const QUEUE_SHARE = 0.25;
 /** The deadline is a virtual time, in microseconds. */
 export type Owed = { readonly deadlineUs: number } | { readonly excuse: Excuse };
 
-export type Check = Pick<Invariant, 'deadlineMs' | 'needsOnlyQuorum' | 'isAddition'>;
+export interface Check extends Pick<Invariant, 'deadlineMs' | 'needsOnlyQuorum' | 'isAddition'> {
+  /** A `lasting-cut` does not excuse it while the links within some quorum are sound. */
+  readonly ignoresLastingCuts?: boolean;
+}
 
 /**
  * Until when the cluster must show progress, or why it need not. The time counts from
@@ -57,5 +60,6 @@ function excuseOfCheck(world: World, check: Check, allowedUs: number): Excuse | 
     harmlessUs: Math.min(waitedUs, allowedUs) / DELAYS_PER_DEADLINE,
     // A check on request may be about every learner or client, and not only about one quorum.
     needsOnlyQuorum: check.needsOnlyQuorum === true && check.isAddition !== true,
+    ignoresLastingCuts: check.ignoresLastingCuts === true,
   });
 }

@@ -4,6 +4,7 @@ import { omitsDecisions, runFact } from '../engine/index.ts';
 import type { Fact, FaultAction, Finding, Invariant, Monitor, RunFact } from '../engine/index.ts';
 import type { World } from '../engine/index.ts';
 import type { Fault, RequestFault } from './fault.ts';
+import { latestFault } from './hindrance.ts';
 import { observe } from './nodes.ts';
 import { excuseIn } from './owed.ts';
 import { BEYOND_BOUNDS } from './performed.ts';
@@ -80,10 +81,12 @@ function noProgress(world: World, forUs: number): Finding {
     return { text: `${id} is ${role} in epoch ${epoch}, decided up to ${decided}`, node: id };
   });
   const names = world.nodes.filter(({ status }) => status === 'up').map(({ id }) => id);
+  const isCut = latestFault(world, 'lasting-cut') !== null;
+  const although = isCut ? ', although the links within a quorum are sound' : ' without faults';
   return {
     message:
       `${names.join(', ')} decide nothing after ${highestDecided(world)} ` +
-      `in ${forUs / 1000} ms without faults`,
+      `in ${forUs / 1000} ms${although}`,
     facts,
     witness: 'no progress',
   };

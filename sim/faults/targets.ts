@@ -118,6 +118,12 @@ export const targets = {
     notOnFifo: nodeTypes,
     isHitOnce: true,
   },
+  broadcast: {
+    needs: 'a node that sends several messages in one step, and that may crash',
+  },
+  'link beside a quorum': {
+    needs: 'a check of progress of a log, and a node that its quorum can do without',
+  },
   'own message': { needs: 'a message that the Byzantine node sends while it lasts' },
 } as const satisfies Record<string, Target>;
 

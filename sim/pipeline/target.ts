@@ -79,7 +79,9 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
   // A class that shows terms or views has leaders, even if it has none at first and shows no log.
   const isClassWithElections =
     world.protocol.hasOpaqueState === true && world.protocol.epochName !== 'epoch';
+  const extra = scenario.extra_faults && !runsPrograms && { extraFaults: scenario.extra_faults };
   const about = {
+    ...extra,
     ...(faults && { faults }),
     hasTimeline: hasTimeline(subject),
     isLong: scenario.duration > SWARM_US + 1_000_000,
@@ -113,6 +115,7 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
   const isShaped = variesShape(subject) && !about.runsRaft;
   const memberCheck = memberCheckOf(subject);
   const suited = {
+    ...extra,
     checksProgress,
     ...(about.mayServeStale &&
       !about.mayLie &&

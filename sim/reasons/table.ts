@@ -5,6 +5,7 @@ import { earlierRows } from './codes/earlier.ts';
 import { exhaustiveRows } from './codes/exhaustive.ts';
 import { faultRows } from './codes/faults.ts';
 import { hitRows } from './codes/hits.ts';
+import { maelstromRows } from './codes/maelstrom.ts';
 import { programRows } from './codes/programs.ts';
 import { progressRows } from './codes/progress.ts';
 import { raftRows } from './codes/raft.ts';
@@ -25,6 +26,7 @@ export const ROWS = {
   ...exhaustiveRows,
   ...faultRows,
   ...hitRows,
+  ...maelstromRows,
   ...programRows,
   ...progressRows,
   ...raftRows,

@@ -97,6 +97,8 @@ export interface StatedPromises {
   readonly progress?: boolean;
   /** The kinds of faults that void these promises, besides those that no protocol tolerates. */
   readonly untolerated?: readonly FaultName[];
+  /** True if a quorum makes progress whatever the links of the other nodes lose. */
+  readonly survivesLastingCut?: boolean;
 }
 
 /** A bug that an earlier release of a built-in protocol had. Its stored runs may depend on it. */

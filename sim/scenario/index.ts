@@ -137,3 +137,4 @@ export { fixedSettings, type EarlierBehaviour } from './schema/machine.ts';
 export { namedKindsOf } from './fault-model.ts';
 export { faultSubjectOf } from './key-uses.ts';
 export { scheduledFaults } from './prepare/prepare.ts';
+export { toleratedExtraFaults } from './promises.ts';

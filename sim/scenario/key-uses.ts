@@ -29,6 +29,7 @@ export const keyUses: Readonly<Record<ScenarioKey, readonly KindOfNodes[]>> = {
 
   protocol: PROTOCOLS,
   total_outages: PROTOCOLS,
+  extra_faults: PROTOCOLS,
   options: PROTOCOLS,
   state_machine: ['built-in'],
   mutants: ['built-in', 'module'],

@@ -1,7 +1,8 @@
 /** What a protocol promises with given options and nodes. Defaults, warnings and tests ask here. */
 import { isEventual } from '../engine/index.ts';
-import type { FaultName } from '../faults/index.ts';
+import type { ExtraFault, FaultName } from '../faults/index.ts';
 import type { ClusterFacts, ProtocolEntry, StatedPromises } from './catalogue.ts';
+import { extraFaultNames } from './schema/extra-faults.ts';
 
 type ConsistencyLevel = ProtocolEntry['consistency'];
 
@@ -120,9 +121,10 @@ export function untoleratedFaults(
   entry: ProtocolEntry,
   written: Written,
   facts: ClusterFacts,
+  mutants: readonly string[] = [],
 ): readonly FaultName[] {
-  const protocol = entry.create([]);
-  const driftBound = protocol.driftBoundPpm?.(entry.options(written, facts, [])) ?? null;
+  const protocol = entry.create(mutants);
+  const driftBound = protocol.driftBoundPpm?.(entry.options(written, facts, mutants)) ?? null;
   // Without a `tear` of the protocol's own, a torn write keeps only some of its fields.
   const mayTearApart = protocol.tear === undefined && protocol.durable.length > 1;
   return [
@@ -130,8 +132,23 @@ export function untoleratedFaults(
     ...(mayTearApart ? (['torn-write'] as const) : []),
     ...(driftBound === null ? [] : OF_CLOCKS),
     ...(protocol.assumesSynchrony === true ? OF_TIMING : []),
-    ...(statedBy(entry, written, facts, []).untolerated ?? []),
+    ...(statedBy(entry, written, facts, mutants).untolerated ?? []),
   ];
+}
+
+/** The kinds of `extra_faults` under which the promises hold. */
+export function toleratedExtraFaults(
+  entry: ProtocolEntry,
+  written: Written,
+  facts: ClusterFacts,
+  mutants: readonly string[] = [],
+): ExtraFault[] {
+  const untolerated: readonly string[] = untoleratedFaults(entry, written, facts, mutants);
+  const { progress = true, survivesLastingCut = false } = statedBy(entry, written, facts, mutants);
+  return extraFaultNames.filter((kind) => {
+    if (kind === 'lasting-cut') return survivesLastingCut && progress && !maySaturate(facts);
+    return !untolerated.includes(kind === 'cut-broadcast' ? 'crash' : kind);
+  });
 }
 
 /** `weakenedBy` and `waives` are the short forms of an entry without `promises`. */

@@ -9,6 +9,7 @@ import {
 import type { Bounds, Choices, FaultAction, PendingEvent, World } from '../engine/index.ts';
 import { activePartitions, adversaryOf, lieAbout, liesAbout, permits } from '../faults/index.ts';
 import type { Fault, RequestFault } from '../faults/index.ts';
+import { crashOf } from './crash.ts';
 import { partitionAt, partitionCount } from './partitions.ts';
 import { ProcessFaults } from './process-faults.ts';
 import type { Scope } from './scope.ts';
@@ -218,9 +219,9 @@ export class ScopedBounds implements Bounds {
         return { kind: 'restart', nodes: [world.nodeIds[this.down[index] as number] as string] };
       case ChoiceClass.crash: {
         const { up, processes } = this;
-        const node = world.nodeIds[up[index] ?? -1];
+        const node = up[index];
         if (node === undefined) return processes.end(world, index - up.length);
-        return { kind: 'crash', nodes: [node] };
+        return crashOf(world, node, this.scope);
       }
       case ChoiceClass.drop:
         if (index >= this.messages) return this.processes.break(index - this.messages);

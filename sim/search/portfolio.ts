@@ -13,6 +13,7 @@ import { branch, byzantineRounds, coverageGuided } from './strategies/aliases.ts
 import { byzantineProgress } from './strategies/byzantine-progress.ts';
 import { crashes } from './strategies/crashes.ts';
 import { crashPoints } from './strategies/crash-points.ts';
+import { extraFaults, ownKindsIn } from './strategies/extra-faults.ts';
 import { leaderChanges } from './strategies/leader-changes.ts';
 import { outage } from './strategies/outage.ts';
 import { paced } from './strategies/paced.ts';
@@ -85,6 +86,9 @@ export const strategiesIgnoringModel: readonly SearchStrategy[] = [
   outage,
 ];
 
+/** The other strategies keep their shares among themselves. */
+const RUNS_PER_EXTRA_RUN = 5;
+
 /** Adapts the default portfolio to a world. Any other portfolio is returned unchanged. */
 export function portfolioFor(portfolio: Portfolio, about: AboutWorld): Portfolio {
   if (portfolio !== defaultPortfolio) return portfolio;
@@ -105,6 +109,10 @@ export function portfolioFor(portfolio: Portfolio, about: AboutWorld): Portfolio
     else if ('later' in row) later.push({ arm, weight: row.later });
     else if ('seeds' in row) bySeed = { arm, weight: row.weight, takes: row.seeds(about) };
     else first.push({ arm, weight: row.weight });
+  }
+  if (ownKindsIn(about).length > 0) {
+    const weight = first.reduce((sum, one) => sum + one.weight, bySeed?.weight ?? 0);
+    first.push({ arm: extraFaults, weight: Math.ceil(weight / RUNS_PER_EXTRA_RUN) });
   }
   return {
     name: portfolio.name,
@@ -146,6 +154,7 @@ export const arms: readonly SearchStrategy[] = [
   byzantineRounds,
   coverageGuided,
   stalls,
+  extraFaults,
 ];
 
 /** A portfolio that uses one strategy for all runs. */

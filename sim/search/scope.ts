@@ -1,6 +1,7 @@
 /** The limits of one search run: its fault budgets and its length. */
 import type { AnyMessage } from '../engine/index.ts';
-import type { FaultModel, RequestFault, TimedFault, Topology } from '../faults/index.ts';
+import type { ExtraFault, FaultModel, RequestFault } from '../faults/index.ts';
+import type { TimedFault, Topology } from '../faults/index.ts';
 
 /** Budgets of one run. */
 export interface Scope {
@@ -26,6 +27,8 @@ export interface Scope {
   readonly putWeight?: number;
   /** The only faults that strategies may inject. Default: the fully asynchronous model. */
   readonly faults?: FaultModel;
+  /** The kinds that the test asks for besides. */
+  readonly extraFaults?: readonly ExtraFault[];
   /** With it, timed strategies also draw the faults of replicated systems, such as a bridge. */
   readonly topology?: Topology;
   /** For `timelines`: the faults of a full-length run, if the scenario generates them itself. */

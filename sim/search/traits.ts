@@ -1,5 +1,5 @@
 /** What the table of strategies may ask about a world. */
-import type { FaultModel } from '../faults/index.ts';
+import type { ExtraFault, FaultModel } from '../faults/index.ts';
 
 /** The properties of a world that determine its portfolio. */
 export interface AboutWorld {
@@ -37,6 +37,8 @@ export interface AboutWorld {
   readonly hasFinalReads?: boolean;
   /** It gets outages of all nodes: by default, or because the test has asked for them. */
   readonly totalOutages?: 'default' | 'asked' | undefined;
+  /** The kinds that it asks for besides. */
+  readonly extraFaults?: readonly ExtraFault[];
   /** The faults that the user allows. Default: the fully asynchronous model. */
   readonly faults?: FaultModel;
 }

@@ -17,6 +17,8 @@ const examples: { readonly [name: string]: Fault } = {
   partition: { kind: 'partition', sides: halves },
   'partition with a client': { kind: 'partition', sides: [['n1', 'c1'], ['{followers}']] },
   isolate: { kind: 'isolate', nodes: ['{any}'] },
+  'cut-broadcast': { kind: 'cut-broadcast', node: 'n1', sent: 1 },
+  'lasting-cut': { kind: 'lasting-cut', from: ['n1'], to: ['n2'] },
   'one-way': { kind: 'one-way', from: ['n1'], to: ['n2', 'n3'] },
   bridge: { kind: 'bridge', sides: halves, bridge: ['n3'] },
   'majorities-ring': { kind: 'majorities-ring' },

@@ -4,6 +4,7 @@ import { drawTimeline, faultNames, ordinaryFaults, planParts } from '../../sim/f
 import { processParts, rowOf } from '../../sim/faults/index.ts';
 import type { Fault, FaultName } from '../../sim/faults/index.ts';
 import { factsOf, resolveFaults, untoleratedFaults, writeEntry } from '../../sim/scenario/index.ts';
+import { toleratedExtraFaults } from '../../sim/scenario/index.ts';
 import type { ProtocolEntry, Scenario } from '../../sim/scenario/index.ts';
 import { Rng } from '../../sim/search/rng.ts';
 import { anyFault, LIAR } from '../trace/law/faults.ts';
@@ -55,6 +56,20 @@ export function faultsOf(entry: ProtocolEntry, scenario: Scenario): fc.Arbitrary
       partition_probability: rate('partition', 0, 0, 0.2),
     }),
   }).map((faults) => ({ ...faults, hasWideSteps: hasWideSteps(faults.keys) }));
+}
+
+/** Half of the searches have `extra_faults`. Wide steps of clocks would need longer sessions. */
+export function extraFaultsOf(entry: ProtocolEntry, scenario: Scenario): fc.Arbitrary<Keys> {
+  const { options, mutants } = scenario;
+  const kinds = toleratedExtraFaults(entry, options, factsOf(scenario), mutants).filter(
+    (kind) => !['clock-bump', 'clock-strobe', 'destroy'].includes(kind),
+  );
+  const own = kinds.filter((kind) => kind === 'cut-broadcast' || kind === 'lasting-cut');
+  const drawn = fc.tuple(fc.subarray(own), fc.subarray(kinds, { maxLength: 2 }));
+  return fc.oneof(
+    constant({}),
+    drawn.map((parts) => ({ extra_faults: [...new Set(parts.flat())] })),
+  );
 }
 
 function hasWideSteps({ faults = [] }: Keys): boolean {
@@ -165,6 +180,8 @@ const MISSING = 'no-such-node';
 
 function isAllowed(fault: Fault, exposed: Exposed): boolean {
   if (fault.kind === 'region-partition' && !exposed.scenario.cluster_config.regions) return false;
+  // Only `extra_faults` knows which protocols survive it.
+  if (fault.kind === 'lasting-cut') return false;
   // Clients would read a value that their history lacks.
   if (fault.kind === 'request') return false;
   const name = nameInModels(fault);

@@ -9,7 +9,7 @@ import { factsOf, promisesOf, requiredId } from '../../sim/scenario/index.ts';
 import type { Promises, ProtocolEntry, Scenario } from '../../sim/scenario/index.ts';
 import { workloadsOf } from './clients.ts';
 import { clustersOf } from './clusters.ts';
-import { faultsOf } from './faults.ts';
+import { extraFaultsOf, faultsOf } from './faults.ts';
 import { mostly, oneIn, type Keys } from './mostly.ts';
 import { valid } from './valid.ts';
 
@@ -61,9 +61,10 @@ function worldsIn(
     lacksClients: oneIn(4),
     hasDefaultChecks: oneIn(3),
     limits: limitsOfRuns,
+    extra: extraFaultsOf(entry, scenario),
   });
   return drawn.map(
-    ({ command, workload, faults, level, lacksClients, hasDefaultChecks, limits }) => {
+    ({ command, workload, faults, level, lacksClients, hasDefaultChecks, limits, extra }) => {
       const keys = {
         ...cluster,
         network_assumptions: { ...(cluster['network_assumptions'] as Keys), ...faults.network },
@@ -72,7 +73,7 @@ function worldsIn(
         ...limits,
         ...faults.keys,
         ...(faults.hasWideSteps && { retry: withLongSessions(cluster['retry'] as Keys) }),
-        ...(command === 'search' && { max_events: MOST_EVENTS }),
+        ...(command === 'search' && { max_events: MOST_EVENTS, ...extra }),
       };
       const world = opened(keys, command);
       if (world === null || replacesDestroyed(world.subject.scenario)) return null;

@@ -20,6 +20,7 @@ test.each([3, 5])('Raft is safe and live on %i nodes', { timeout: 600_000 }, asy
       'liveness/idle-members-catch-up',
     ],
     total_outages: true,
+    extra_faults: ['cut-broadcast'],
   });
   const anyRun = schedules(cluster, { strict: '${CURRENT_RELEASE}' });
   const property = fc.asyncProperty(anyRun, async (run) => run.holds());

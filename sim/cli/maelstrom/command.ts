@@ -63,11 +63,6 @@ async function testNode(
   if (flags.json) io.note(`${head}\n`);
   else io.print(`${paint.bold(head)}\n\n`);
 
-  // The published command of one challenge has this mistake.
-  for (const word of args.filter((one) => /^[–—]/.test(one))) {
-    const flag = word.replace(/^[–—-]+/, '--');
-    io.note(`warning: ${word} goes to the node, as under Maelstrom; the flag is typed ${flag}\n`);
-  }
   const target = { file, subject, seed, hasConsecutiveSeeds: true };
   const lastRun = new LastRun(target);
   const { probes, afterwards } = lastRun;

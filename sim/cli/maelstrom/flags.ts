@@ -23,6 +23,8 @@ export interface MaelstromFlags extends GlobalOptions, Omit<TestFlags, 'bin'> {
   readonly logNetSend?: true;
   readonly logNetRecv?: true;
   readonly json?: true;
+  /** The names of all flags, such as `-w` and `--workload`. */
+  readonly known: readonly string[];
   /** The flags that the user has typed, without defaults. */
   readonly typed: Readonly<Record<string, string | readonly string[] | boolean>>;
 }

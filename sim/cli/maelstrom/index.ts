@@ -92,7 +92,8 @@ export function registerMaelstrom(program: Command, io: Io): void {
           ([name]) => command.getOptionValueSource(name) === 'cli',
         ),
       );
-      const flags = { ...command.optsWithGlobals<MaelstromFlags>(), typed };
+      const known = command.options.flatMap(({ short, long }) => [short ?? [], long ?? []].flat());
+      const flags = { ...command.optsWithGlobals<MaelstromFlags>(), typed, known };
       const { maelstromCommand } = await import('./command.ts');
       io.exit(await maelstromCommand(args, flags, sessionOf(io, flags)));
     });

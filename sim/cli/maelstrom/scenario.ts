@@ -12,9 +12,11 @@ export function scenarioOf(args: string[], flags: MaelstromFlags, problems: stri
   const { bin, availability, concurrency } = flags;
   const nodes = numberOf(flags.nodeCount);
   const perNode = /^(\d+)n$/.exec(concurrency)?.[1];
+  const mistyped = args.filter((word) => isMistypedFlag(word, flags.known));
   const section = {
     bin: bin && (isAbsolute(bin) ? resolve(bin) : writtenPath('.', bin)),
     args,
+    mistyped_flags: mistyped.length > 0 ? mistyped : undefined,
     workload: flags.workload,
     node_count: nodes,
     concurrency: perNode ? Number(perNode) * (Number(nodes) || 1) : numberOf(concurrency),
@@ -50,6 +52,18 @@ export function scenarioOf(args: string[], flags: MaelstromFlags, problems: stri
     ...(faults.length > 0 && { faults }),
   };
   return writeYaml(scenario);
+}
+
+/** Hyphens, dashes and minus signs that an editor or a web page puts in the place of `-`. */
+const OTHER_DASHES = /[\u2010-\u2015\u2212\uFE58\uFE63\uFF0D]/g;
+
+/** The published command of one challenge has `–-nemesis`, which Maelstrom passes to the node. */
+function isMistypedFlag(word: string, known: readonly string[]): boolean {
+  const [typed = ''] = word.split('=');
+  const plain = typed.replaceAll(OTHER_DASHES, '-');
+  const nameOf = (flag: string): string => flag.replace(/^-+/, '');
+  const isLikeFlag = plain !== typed && plain.startsWith('-');
+  return isLikeFlag && known.some((flag) => nameOf(flag) === nameOf(plain));
 }
 
 /** Invalid numbers stay strings, so that the schema reports them. */

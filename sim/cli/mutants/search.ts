@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { failureOf, minimize, search } from '../../pipeline/index.ts';
 import { subjectOf, tryChanged, type Subject } from '../../load/run/index.ts';
-import { catalogue, mutants, mutantScenario } from '../../load/registry/index.ts';
+import { catalogue, mutants, mutantScenario, withheldFaults } from '../../load/registry/index.ts';
 import { packageRoot } from '../../support/package/index.ts';
 import { Draft, setting, type MutantEntry, type ProtocolEntry } from '../../scenario/index.ts';
 import type { Found } from '../../search/index.ts';
@@ -140,8 +140,10 @@ function opened(wanted: Wanted): { mutant: MutantEntry; subject: Subject } {
   // The names were validated by the command.
   const mutant = mutants().find((one) => one.protocol === protocol && one.id === id) as MutantEntry;
   const entry = catalogue.protocols.get(protocol) as ProtocolEntry;
-  const draft = Draft.of(mutantScenario(mutant, entry, nodes));
-  last = { wanted, mutant, subject: subjectOf(draft, `${id}.yaml`, catalogue) };
+  const open = (keys: object): Subject => subjectOf(Draft.of(keys), `${id}.yaml`, catalogue);
+  const keys = mutantScenario(mutant, entry, nodes);
+  const extra = withheldFaults(open(keys).scenario, entry);
+  last = { wanted, mutant, subject: open({ ...keys, extra_faults: extra }) };
   return last;
 }
 

@@ -38,6 +38,9 @@ export type PlainKind =
   | 'spoiled-accepted'
   /** An operation was pending for most of the run. */
   | 'stalled'
+  /** A Maelstrom run had a fault, and from then on some request got a reply, or none did. */
+  | 'answered-after-fault'
+  | 'unanswered-after-fault'
   /** An open workload ended far behind its arrivals. */
   | 'backlog'
   /** Once for each microsecond that it was behind. */

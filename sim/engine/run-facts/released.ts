@@ -31,6 +31,7 @@ type NewerFact =
   | `lie-${'delivered' | 'changed' | 'signed' | 'verified'}`
   | ('class-signs' | 'after-malformed-lie' | 'spoiled-accepted')
   | ('vote-for-null' | 'decisions-differ')
+  | `${'answered' | 'unanswered'}-after-fault`
   | `${NewerKind} ${string}`;
 
 /** The type of `RuleModule.unchecked`. */

@@ -5,6 +5,7 @@ import { clockKinds } from './clocks.ts';
 import { connectionKinds } from './connections.ts';
 import { diskKinds } from './disks.ts';
 import { errorReplyKinds } from './error-replies.ts';
+import { extraKinds } from './extra.ts';
 import { failpointKinds } from './failpoints.ts';
 import { byzantineKinds } from './byzantine.ts';
 import { linkKinds } from './links.ts';
@@ -53,6 +54,7 @@ export const faultKinds = {
   ...clockKinds,
   ...diskKinds,
   ...failpointKinds,
+  ...extraKinds,
   ...stepKinds,
   ...byzantineKinds,
   end,

@@ -1,5 +1,7 @@
 /** Builds a small scenario for each mutant, with just what its bug needs. */
-import type { MutantEntry, ProtocolEntry, ScenarioInput } from '../../scenario/index.ts';
+import type { ExtraFault } from '../../faults/index.ts';
+import { factsOf, toleratedExtraFaults } from '../../scenario/index.ts';
+import type { MutantEntry, ProtocolEntry, Scenario, ScenarioInput } from '../../scenario/index.ts';
 import { catalogue } from './catalogue.ts';
 import { keysFor, operationsFor } from './needs.ts';
 
@@ -26,6 +28,15 @@ export function mutantScenario(
     ...(invariants && { invariants }),
     expect: mutant.control ? 'holds' : 'violates',
   };
+}
+
+/** The kinds that a default search withholds, and that the protocol promises to tolerate. */
+export function withheldFaults(scenario: Scenario, entry: ProtocolEntry): ExtraFault[] {
+  const { options, mutants, disk } = scenario;
+  const tolerated = toleratedExtraFaults(entry, options, factsOf(scenario), mutants);
+  const withheld: ExtraFault[] = ['cut-broadcast', 'lasting-cut', 'clock'];
+  if (disk.sync_ms > 0) withheld.push('torn-write', 'disk');
+  return withheld.filter((kind) => tolerated.includes(kind));
 }
 
 /** The scenario that runs a mutant's script and stops, or null if it has no script. */

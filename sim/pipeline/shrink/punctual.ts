@@ -19,7 +19,7 @@ export function limitsLateness({ scenario, catalogue }: Subject): boolean {
 }
 
 /** The faults under which every message still arrives on time, or at a node that is down. */
-const SYNCHRONOUS: readonly string[] = ['crash', 'kill', 'restart', 'request'];
+const SYNCHRONOUS: readonly string[] = ['crash', 'cut-broadcast', 'kill', 'restart', 'request'];
 
 /**
  * Marks a run that kept limits which its world does not enforce, and gives it a timeline if one

@@ -29,6 +29,7 @@ const ASK_FOR_PROGRESS = new Set(['stalls', 'liveness', 'phases-liveness']);
 export function listsProgress({ scenario, catalogue }: Subject, portfolio: Portfolio): boolean {
   const { invariants, skip = [], protocol } = scenario;
   if (skip.includes(PROGRESS)) return false;
+  if (scenario.extra_faults?.includes('lasting-cut') === true) return true;
   const isChosen = portfolio.name !== defaultPortfolio.name;
   if (isChosen && portfolio.arms.some(({ arm }) => ASK_FOR_PROGRESS.has(arm.name))) return true;
   const entry = catalogue.protocols.get(protocol);

@@ -13,6 +13,15 @@ export function writeFactsOf(history: ClientHistory, { isEventual }: Workload): 
   return isEventual ? [] : writeFacts(history.map(callOf));
 }
 
+/** `faultEvent` is the index of the first fault's event, or -1. An error is a reply too. */
+export function afterFaultFacts(history: ClientHistory, faultEvent: number): RunFact[] {
+  if (faultEvent < 0) return [];
+  const isAnswered = history.some(
+    ({ completeEvent = -1, error }) => completeEvent > faultEvent && error !== TIMEOUT,
+  );
+  return [isAnswered ? 'answered-after-fault' : 'unanswered-after-fault'];
+}
+
 function callOf({ input, outcome, output }: ClientHistory[number]): Call {
   const reply = output as Body | undefined;
   switch (input.type) {

@@ -7,7 +7,7 @@ import type { WorldView } from '../../engine/index.ts';
 import { dated, historyOf, recorderOf, type ClientHistory } from '../../history/index.ts';
 import { maelstromServices, RECOVERY_US, type MaelstromConfig } from '../../scenario/index.ts';
 import { finalUs } from './clients.ts';
-import { commitFacts, replyFacts, writeFactsOf } from './evidence.ts';
+import { afterFaultFacts, commitFacts, replyFacts, writeFactsOf } from './evidence.ts';
 import { bodyText } from './format.ts';
 import type { NodeState } from './protocol.ts';
 import { nodeOf } from './topology.ts';
@@ -127,7 +127,11 @@ class HistoryMonitor implements Monitor {
       )
       .map((one) => ({ ...one, input: { type: 'read' } }));
     const written = writeFactsOf(history, workloads[this.config.workload]);
-    const seen = [...replyFacts(history, this.config), ...commitFacts(history)];
+    const seen = [
+      ...replyFacts(history, this.config),
+      ...commitFacts(history),
+      ...afterFaultFacts(history, this.firstFault.event),
+    ];
     return ['conclusive', ...written, ...seen, ...readFacts(reads, true, this.firstFault)];
   }
 

@@ -186,9 +186,9 @@ function replacesNoMachine(
   entry: ProtocolEntry,
   steps: readonly ScriptStep[],
 ): boolean {
-  const model = faultModelOf(scenario);
-  if (entry.promises === undefined || model?.wipe !== undefined) return false;
-  if (model?.destroy !== undefined) return true;
+  const kinds = [...Object.keys(faultModelOf(scenario) ?? {}), ...(scenario.extra_faults ?? [])];
+  if (entry.promises === undefined || kinds.includes('wipe')) return false;
+  if (kinds.includes('destroy')) return true;
   const scripted = steps.flatMap((step) => (step.type === 'fault' ? step.fault : []));
   const stated = [...scenario.faults.map(faultOf), ...scripted];
   const healsNodes = stated.some(

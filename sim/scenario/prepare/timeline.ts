@@ -6,6 +6,7 @@ import {
   FAULTY_SHARE,
   faultKinds,
   limitsOf,
+  faultNames,
   ordinaryFaults,
   Plan,
   planParts,
@@ -78,10 +79,18 @@ export function faultModelOf(scenario: Scenario): FaultModel | null {
   return withoutServices(model, scenario.programs);
 }
 
+/** The kinds of `extra_faults` that a model can have. Each may hit any node. */
+function extraModelOf(scenario: Scenario): FaultModel {
+  if (scenario.programs !== undefined) return {};
+  const kinds = faultNames.filter((name) => scenario.extra_faults?.includes(name) === true);
+  return resolveFaults(kinds, clusterOf(scenario)).model;
+}
+
 /** The model of a search. Untimed faults would hit clients and programs that are starting. */
 export function searchedModelOf(scenario: Scenario): FaultModel | null {
-  const model = faultModelOf(scenario);
-  if (model !== null) {
+  const stated = faultModelOf(scenario);
+  if (stated !== null) {
+    const model = { ...stated, ...extraModelOf(scenario) };
     // A mapping may give that kind other targets, or none.
     const isStated = Object.hasOwn(scenario.allowed_faults ?? {}, 'one-sided-break');
     return isStated ? model : withOneSidedBreaks(model);

@@ -12,6 +12,7 @@ import { adapterWorkload } from './adapter.ts';
 import { workloadConfig } from './clients.ts';
 import { duration, pause, prose, MODULE_PATH } from '../../support/values/index.ts';
 import { statedFaults } from '../fault-model.ts';
+import { extraFaults } from './extra-faults.ts';
 import { timelineEntry } from './faults.ts';
 import { lesson } from './lesson.ts';
 import { machineConfig } from './machine.ts';
@@ -192,6 +193,7 @@ export const scenarioSchema = z
         'The fault model of a scenario whose `faults` is a timeline. It limits what a search or ' +
           'a shrink may add; a single run injects the timeline only.',
       ),
+    extra_faults: extraFaults.optional(),
     bounds: statedBounds.optional(),
     total_outages: z
       .boolean()

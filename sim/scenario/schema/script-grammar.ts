@@ -36,6 +36,7 @@ export const VERBS: readonly string[] = [
   'run',
   'skip',
   'expire',
+  'cut-broadcast',
 ];
 const HEALS = ['all', 'partitions', 'messages', 'nodes', 'clocks', 'disks', 'byzantine'] as const;
 
@@ -63,6 +64,8 @@ export function parseStep(text: string, names: Names): ScriptStep | string {
       return parseRequest(rest, names);
     case 'expire':
       return parseExpire(rest, names);
+    case 'cut-broadcast':
+      return parseCutBroadcast(rest, names);
     case 'run':
       return parseRun(rest, names);
     case 'skip':
@@ -144,6 +147,15 @@ function parseExpire([node, timer, ...more]: readonly string[], names: Names): S
     return 'expected a node and a timer, as in "expire n1 election"';
   }
   const fault = { kind: 'expire', node, timer } as Fault as ReleasedFault;
+  return plainNodeProblem(node, names) ?? { type: 'fault', fault };
+}
+
+function parseCutBroadcast(words: readonly string[], names: Names): ScriptStep | string {
+  const [node, sent = ''] = words;
+  if (node === undefined || !/^[1-9]\d{0,5}$/.test(sent) || words.length > 2) {
+    return 'expected a node and how many messages it still sends, as in "cut-broadcast n1 1"';
+  }
+  const fault = { kind: 'cut-broadcast', node, sent: Number(sent) } as Fault as ReleasedFault;
   return plainNodeProblem(node, names) ?? { type: 'fault', fault };
 }
 

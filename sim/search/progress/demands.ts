@@ -75,7 +75,7 @@ export function awaitIdleMembers(world: World): boolean {
 }
 
 /** The puts of `liveness/core-makes-progress`, until one is decided. */
-function sendProbes(world: World, plan: Plan): boolean {
+export function sendProbes(world: World, plan: Plan): boolean {
   const { boundUs, requests, isCoreKnown = false } = plan;
   const isListed = world.config.invariants.some(({ id }) => id === PROGRESS);
   const pace = { probes: requests, eachUs: Math.round(boundUs / requests), isCoreKnown };

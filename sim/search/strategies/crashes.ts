@@ -16,7 +16,8 @@ import { faultFreeAfter, type SearchStrategy } from '../search-strategy.ts';
 import { spareMonitorsOfAllNodes } from '../progress/bare-quorum.ts';
 import { awaitAnswers } from '../progress/waits.ts';
 import { Rng } from '../rng.ts';
-import { hasOnlyOurCode } from '../scope.ts';
+import { crashOf } from '../crash.ts';
+import { hasOnlyOurCode, type Scope } from '../scope.ts';
 
 /** With a slow disk most crashes hit a write, because only then is something lost. */
 const UNAIMED_ONE_IN = 3;
@@ -41,37 +42,42 @@ export const crashes: SearchStrategy = {
       const world = context.make(worldSeed, timed);
       watch?.(world);
       const cascades = rng.below(CASCADES) === 0;
-      if (cascades) cascade(world, rng, count, horizon);
+      if (cascades) cascade(world, rng, context.scope);
       const singles = cascades ? 0 : count;
       for (let i = 0; i < singles && world.violation === null; i++) {
         if (world.config.disk.syncUs > 0 && rng.below(UNAIMED_ONE_IN) > 0) {
           killWriter(world, rng, horizon);
           continue;
         }
-        const node = world.nodeIds[rng.below(world.nodes.length)] as string;
+        const node = rng.below(world.nodes.length);
         pass(world, rng.below(MOST_EVENTS));
-        perform(world, { kind: 'crash', nodes: [node] });
+        perform(world, crashOf(world, node, context.scope));
         pass(world, rng.below(MOST_EVENTS));
         const isBack = i + 1 < count || rng.below(LAST_RESTARTS_ONE_IN) === 0;
-        if (isBack) perform(world, { kind: 'restart', nodes: [node] });
+        if (isBack) perform(world, { kind: 'restart', nodes: [world.nodeIds[node] as string] });
       }
       const faultFree = faultFreeAfter(world.counters.events);
-      if (keepsNodeDown(world)) spareMonitorsOfAllNodes(world);
-      endSearchFaults(world);
-      pass(world, horizon);
-      const { clients, lastsUs: untilUs = 0, maxEvents = horizon } = world.config;
-      if (clients?.workload.finalReads && world.now < untilUs)
-        runWorld(world, { untilUs, maxEvents });
-      // A user's monitor that states its deadline has not asked this strategy to outlast it.
-      const isOutlasted = wholePhaseUs(world.config) > 0 || hasOnlyOurCode(context.scope);
-      if (isOutlasted && excuseIn(world) === null)
-        awaitAnswers(world, world.config.invariants, 0, true);
+      endWithoutFaults(world, context.scope);
       if (world.violation === null) world.finish();
       const { violation, counters } = world;
       return { events: counters.events, violation, world, worldSeed, ...faultFree };
     },
   }),
 };
+
+/** The phase without faults. Nodes that are down stay down. */
+export function endWithoutFaults(world: World, scope: Scope): void {
+  const { horizon } = scope;
+  if (keepsNodeDown(world)) spareMonitorsOfAllNodes(world);
+  endSearchFaults(world);
+  pass(world, horizon);
+  const { clients, lastsUs: untilUs = 0, maxEvents = horizon } = world.config;
+  if (clients?.workload.finalReads && world.now < untilUs) runWorld(world, { untilUs, maxEvents });
+  // A user's monitor that states its deadline has not asked this strategy to outlast it.
+  const isOutlasted = wholePhaseUs(world.config) > 0 || hasOnlyOurCode(scope);
+  if (isOutlasted && excuseIn(world) === null)
+    awaitAnswers(world, world.config.invariants, 0, true);
+}
 
 /** Whether a node is down although the bounds would let it restart. */
 function keepsNodeDown(world: World): boolean {
@@ -82,7 +88,8 @@ function keepsNodeDown(world: World): boolean {
  * Nodes crash in turn, from a write on. Either the last one survives, and its helpers fail while it
  * recovers. Or all fail, and the first returns alone, having missed the most.
  */
-function cascade(world: World, rng: Rng, count: number, horizon: number): void {
+function cascade(world: World, rng: Rng, scope: Scope): void {
+  const { crashes: count, horizon } = scope;
   const { nodeIds } = world;
   const isTotal = count >= nodeIds.length && rng.below(ALL_CRASH_ONE_IN) === 0;
   const victims = shuffled(nodeIds.length, (bound) => rng.below(bound))
@@ -90,7 +97,7 @@ function cascade(world: World, rng: Rng, count: number, horizon: number): void {
     .map((node) => nodeIds[node] as string);
   awaitWriters(world, rng);
   for (const node of victims) {
-    perform(world, { kind: 'crash', nodes: [node] });
+    perform(world, crashOf(world, nodeIds.indexOf(node), scope));
     pass(world, rng.below(isTotal ? horizon : MOST_EVENTS));
   }
   if (isTotal) perform(world, { kind: 'restart', nodes: victims.slice(0, 1) });

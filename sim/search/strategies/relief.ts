@@ -12,6 +12,7 @@ import { Dice } from '../attack/dice.ts';
 import { isLeaderless } from '../bounds.ts';
 import { driftClocks } from '../clocks.ts';
 import { passesLastEpoch } from '../last-epoch.ts';
+import { crashOf } from '../crash.ts';
 import { observationOf } from '../observation.ts';
 import { loseMessages } from '../phases/losses.ts';
 import { decidesByQuorum } from '../progress/core.ts';
@@ -159,8 +160,10 @@ class Relief extends Dice {
     const mayReturn = leftOf(world, 'restarts') > 0 && leftOf(world, 'crashes') > 1;
     const mayCrash = mayReturn && this.crashes < 2 * scope.crashes;
     if (kind === 'crash' ? !mayCrash : scope.partitions === 0) return false;
-    if (kind === 'crash') this.crashes++;
-    this.atNode(kind, node);
+    if (kind === 'crash') {
+      this.crashes++;
+      perform(world, crashOf(world, node, scope));
+    } else this.atNode(kind, node);
     return true;
   }
 

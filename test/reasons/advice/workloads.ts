@@ -157,5 +157,7 @@ export const ofWorkloads: Advice = {
   'no-saved': [gone('with saved()', run(replicas(ONE_EDIT)))],
   'order-unstated': 'names its cause',
   'malformed-reply': 'names no setting',
+  'flag-mistyped': 'names its cause',
+  'unanswered-after-fault': 'names its cause',
   'workload-undecided': 'names its cause',
 };

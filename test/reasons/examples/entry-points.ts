@@ -34,11 +34,11 @@ const composeWith = (image: string): Files => ({
   }),
 });
 
-function maelstrom(node: string): Example {
+function maelstrom(node: string, ...more: string[]): Example {
   return () => {
     write({ 'node.cjs': node });
     const flags = '-w echo --node-count 1 --time-limit 2 --seed 1'.split(' ');
-    return command(['maelstrom', 'test', '--bin', resolve('node.cjs'), ...flags]);
+    return command(['maelstrom', 'test', '--bin', resolve('node.cjs'), ...flags, ...more]);
   };
 }
 
@@ -107,6 +107,11 @@ export const ofEntryPoints: Examples = {
   },
 
   'workload-undecided': maelstrom(echoNode('never making progress')),
+  'flag-mistyped': maelstrom(echoNode('right'), '–-nemesis', 'partition'),
+  'unanswered-after-fault': maelstrom(
+    echoNode('right'),
+    ...'--nemesis kill --nemesis-interval 1 --rate 100'.split(' '),
+  ),
   'malformed-reply': maelstrom(
     echoNode('right').replace('reply.echo =', 'if (body.msg_id !== 2) reply.echo ='),
   ),

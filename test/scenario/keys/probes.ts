@@ -4,6 +4,7 @@ import type { Subject } from '../../../sim/load/run/index.ts';
 import { usualRunOf } from '../../../sim/pipeline/ending/usual-run.ts';
 import type { Failure } from '../../../sim/pipeline/failure.ts';
 import { totalOutagesOf } from '../../../sim/pipeline/find/deep-bugs.ts';
+import { searchOf } from '../../../sim/pipeline/index.ts';
 import { isIndependentOfTime } from '../../../sim/pipeline/shrink/any-order.ts';
 import { lessonEntry } from '../../../sim/report/viewer/lessons.ts';
 import type { KindOfNodes, ScenarioKey } from '../../../sim/scenario/key-uses.ts';
@@ -168,6 +169,10 @@ export function probesFor(kind: KindOfNodes): Readonly<Record<ScenarioKey, Probe
     checks: { value: ['no-exit'], flags: ['-v'] },
     invariants: { value: [NEVER], flags: ['-v'], given: FAILING },
     skip: { value: [NEVER], given: FAILING },
+    extra_faults: {
+      value: ['cut-broadcast'],
+      read: (opened) => searchOf(opened, { seed: '1' }).scope.extraFaults,
+    },
     total_outages: { value: kind !== 'built-in', read: totalOutagesOf },
     known: { value: [{ invariant: NEVER, message: 'never' }], given: FAILING },
     expect: { value: 'violates' },

@@ -35,6 +35,7 @@ const problem = constantFrom(
 export const faults = {
   partition: record({ sides }),
   isolate: ofNodes,
+  'lasting-cut': record({ from: constant(['n1']), to: constant(['n2']) }),
   'one-way': record({ from: constant(['n1']), to: constantFrom(['n2'], ['n3', 'n4']) }),
   bridge: constant({ sides: [['n1'], ['n3', 'n4']], bridge: ['n2'] }),
   'majorities-ring': nothing,
@@ -91,7 +92,13 @@ export const faults = {
 export type Kind = keyof typeof faults;
 
 /** These name a pending event, so the verb that makes each of them generates it. */
-export const verbsOfFaults = { lose: 'drop', repeat: 'duplicate', expire: 'expire', lie: 'lie' };
+export const verbsOfFaults = {
+  lose: 'drop',
+  repeat: 'duplicate',
+  expire: 'expire',
+  'cut-broadcast': 'cut-broadcast',
+  lie: 'lie',
+};
 
 export const faultOfKind = (kind: Kind) =>
   (faults[kind] as fc.Arbitrary<object>).map((fields) => ({ kind, ...fields }));

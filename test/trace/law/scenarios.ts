@@ -24,6 +24,7 @@ const events = {
   duplicate: isMessage,
   fire: isTimer,
   expire: isTimer,
+  'cut-broadcast': isMessage,
   lie: (event: PendingEvent) => isMessage(event) && `n${event.from + 1}` === LIAR,
   bare: () => true,
 };
@@ -163,6 +164,7 @@ function stepFor(one: Wish, world: World): WrittenStep | null {
   const event = pending.toSorted(byAge)[pick % pending.length];
   if (event === undefined) return null;
   if (verb === 'expire') return `expire ${eventStem(world, event)}`;
+  if (verb === 'cut-broadcast') return `cut-broadcast ${world.nodeIds[event.from]} 1`;
   const name = form(world, event);
   if (verb === 'lie') return { lie: { message: name, silence: true } };
   return verb === 'bare' ? name : `${verb} ${name}`;

@@ -82,7 +82,7 @@ const restart: Rule = (groups, place) => {
   const { fault, actors, at } = (groups[place] as Group).main;
   const before = groups[place - 1]?.main;
   const isSame = before?.actors.join() === actors.join() && before.at === at;
-  const isStop = before?.fault?.kind === 'crash' || before?.fault?.kind === 'kill';
+  const isStop = ['crash', 'cut-broadcast', 'kill'].includes(before?.fault?.kind ?? '');
   return fault?.kind === 'restart' && isStop && isSame ? place - 1 : -1;
 };
 

@@ -48,6 +48,7 @@ interface OperationEnd {
 
 const CUTS = new Set(
   ['partition', 'isolate', 'one-way', 'bridge', 'majorities-ring', 'random-halves'].concat([
+    'lasting-cut',
     'random-partition',
     'region-partition',
     'flapping',

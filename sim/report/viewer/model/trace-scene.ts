@@ -113,7 +113,7 @@ export function cutsAt(store: Store, step: number): SceneCut[] {
     const has = (field: string, name: string) => [fault[field]].flat().includes(name);
     const side = (name: string) => sides.findIndex((one) => one.includes(name));
     const severs = (a: string, b: string) => {
-      if (fault.kind === 'one-way') return has('from', a) && has('to', b);
+      if ('from' in fault) return has('from', a) && has('to', b);
       return side(a) !== side(b) && (fault.kind === 'isolate' || Math.min(side(a), side(b)) >= 0);
     };
     const flaps = fault.kind === 'flapping';

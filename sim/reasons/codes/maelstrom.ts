@@ -1,0 +1,21 @@
+/** The codes about a Maelstrom test whose faults have tested nothing. */
+import type { Row } from '../row.ts';
+
+export const maelstromRows = {
+  'flag-mistyped': {
+    message: [
+      '{argument} has a wrong dash, so it went to the node and had no effect on the test;',
+      'type it again with plain hyphens',
+    ],
+    isGap: true,
+    since: '0.14.0',
+  },
+  'unanswered-after-fault': {
+    message: [
+      'no request was answered from the first fault on, so the faults tested nothing;',
+      'raise the time limit or the concurrency',
+    ],
+    isGap: true,
+    since: '0.14.0',
+  },
+} as const satisfies Record<string, Row>;

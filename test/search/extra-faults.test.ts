@@ -1,0 +1,156 @@
+/** `extra_faults`: each kind fails wrong code that passes without it, and spares right code. */
+import { expect, test } from 'vitest';
+import { leaderless } from '../../protocols/common/index.ts';
+import { subject } from '../../sim/api/property.ts';
+import type { Effects, Protocol } from '../../sim/engine/index.ts';
+import { warningsOf } from '../../sim/evidence/index.ts';
+import type { Subject } from '../../sim/load/run/index.ts';
+import { searchOf } from '../../sim/pipeline/index.ts';
+import { defaultPortfolio, explore, only, type Portfolio } from '../../sim/search/index.ts';
+import { extraFaults } from '../../sim/search/strategies/extra-faults.ts';
+import { runScenario } from '../../sim/trace/index.ts';
+import { slow } from '../helpers/slow.ts';
+
+const THREE = { cluster_config: { nodes: 3 } };
+const idle = {
+  paper: 'none',
+  durable: [],
+  takesPuts: false,
+  onRequest() {},
+  observe: leaderless('member'),
+};
+
+type Commit = { type: 'Commit' };
+type Hearing = { hasHeard: boolean; decision: string | null };
+type Stamps = { previous: number; stamp: number };
+
+/** n1 announces a commit once. With `relays`, each node repeats it when it first hears it. */
+function announcing({ relays = false, assumesSynchrony = false }) {
+  const announce = (effects: Effects<Commit, 'announce' | 'decide'>) => {
+    const others = effects.nodes.filter((node) => node !== effects.self);
+    for (const node of others) effects.send(node, { type: 'Commit' });
+  };
+  const protocol: Protocol<Hearing, Commit, 'announce' | 'decide', object> = {
+    ...idle,
+    name: 'announcing',
+    ...(assumesSynchrony && { assumesSynchrony }),
+    start(_durable, _options, effects) {
+      if (effects.self === 'n1') effects.setTimer('announce', 100, 100);
+      effects.setTimer('decide', 1000, 1000);
+      return { hasHeard: false, decision: null };
+    },
+    onTimer: {
+      announce: (_state, effects) => announce(effects),
+      decide: (state) => void (state.decision = state.hasHeard ? 'commit' : 'abort'),
+    },
+    onMessage: {
+      Commit(state, _from, _message, effects) {
+        if (relays && !state.hasHeard) announce(effects);
+        state.hasHeard = true;
+      },
+    },
+  };
+  const agree = (nodes: (Hearing & { id: string })[]) => {
+    const others = nodes.filter(({ id }) => id !== 'n1');
+    return new Set(others.flatMap(({ decision }) => decision ?? [])).size < 2;
+  };
+  return { protocol, invariants: { 'the others agree': agree } };
+}
+
+/** Each node numbers its ticks by its clock. The right one never lets the number fall. */
+function stamping(isRight: boolean) {
+  const protocol: Protocol<Stamps, never, 'tick', object> = {
+    ...idle,
+    name: 'stamping',
+    start(_durable, _options, effects) {
+      effects.setTimer('tick', 20, 20);
+      return { previous: -Infinity, stamp: -Infinity };
+    },
+    onTimer: {
+      tick(state, effects) {
+        state.previous = state.stamp;
+        state.stamp = isRight ? Math.max(effects.now(), state.stamp) : effects.now();
+        effects.setTimer('tick', 20, 20);
+      },
+    },
+    onMessage: {},
+  };
+  const rise = (nodes: Partial<Stamps>[]) =>
+    nodes.every(({ stamp = 0, previous = 0 }) => stamp >= previous);
+  return { protocol, invariants: { 'stamps rise': rise } };
+}
+
+const own = (keys: object, module: Record<string, unknown>) =>
+  subject({ protocol: './own.ts', ...THREE, ...keys }, module);
+
+function searched(opened: Subject, runs: number, portfolio: Portfolio = defaultPortfolio) {
+  const { found, tally = {} } = explore(searchOf(opened, { seed: '1', portfolio }), { runs });
+  const idleKinds = warningsOf(opened.scenario, tally)
+    .filter(({ code }) => code === 'fault-hit-nothing')
+    .map(({ data }) => data['kind']);
+  return { violated: found?.violation.invariant ?? null, idleKinds };
+}
+
+const PASSES = { violated: null, idleKinds: [] };
+
+test.each([
+  ['under a fault model', { faults: { crash: ['n1'] }, bounds: { restarts: 0 } }, false],
+  ['in a synchronous protocol', { bounds: { restarts: 0, crashes: 1 } }, true],
+])('cut-broadcast needs a relay %s', (_, keys, assumesSynchrony) => {
+  const asked = { ...keys, extra_faults: ['cut-broadcast'] };
+  const wrong = announcing({ assumesSynchrony });
+  expect(searched(own(keys, wrong), 300)).toEqual(PASSES);
+  expect(searched(own(asked, wrong), 300).violated).toBe('nodes/the-others-agree');
+  const right = announcing({ relays: true, assumesSynchrony });
+  expect(searched(own(asked, right), 300)).toEqual(PASSES);
+});
+
+test.each([
+  [['fire n1 announce', 'cut-broadcast n1 1'], 'down', ['commit', 'abort']],
+  [['fire n1 announce', 'cut-broadcast n1 2'], 'up', ['commit', 'commit']],
+  [['fire n1 announce', 'deliver n2<-n1 Commit', 'cut-broadcast n1 1'], 'up', ['commit', 'commit']],
+])('after the steps %j, n1 is %s', (schedule, status, decisions) => {
+  const { world } = runScenario(own({ schedule, duration: '2s' }, announcing({})).prepare('1'));
+  expect(world.nodes[0]?.status).toBe(status);
+  expect(world.nodes.slice(1).map(({ state }) => (state as Hearing).decision)).toEqual(decisions);
+});
+
+test.each([[{}], [{ faults: ['crash'], duration: '2s' }]])('clocks go back with %j', (keys) => {
+  const asked = { ...keys, extra_faults: ['clock'] };
+  expect(searched(own(keys, stamping(false)), 60)).toEqual(PASSES);
+  expect(searched(own(asked, stamping(false)), 60).violated).toBe('nodes/stamps-rise');
+  expect(searched(own(asked, stamping(true)), 60)).toEqual(PASSES);
+});
+
+test('an extra kind that hits nothing is a gap', () => {
+  const kinds = ['cut-broadcast', 'lasting-cut', 'torn-write'];
+  expect(searched(own({ extra_faults: kinds }, stamping(true)), 60).idleKinds).toEqual(kinds);
+});
+
+test('the other strategies keep their weights', () => {
+  const portfolioOf = (keys: object) =>
+    searchOf(subject({ protocol: 'raft', ...THREE, ...keys }), { seed: '1' }).portfolio;
+  const { arms, ...rest } = portfolioOf({ extra_faults: ['disk'] });
+  expect({ ...rest, arms: arms.slice(0, -1) }).toEqual(portfolioOf({}));
+  expect(arms.at(-1)?.arm).toBe(extraFaults);
+});
+
+slow.each([
+  [{}, 'liveness/core-makes-progress'],
+  [{ pre_vote: true }, 'liveness/core-makes-progress'],
+  [{ pre_vote: true, check_quorum: true }, null],
+])('behind a lasting cut, Raft with %j violates %s', (options, violated) => {
+  const raft = subject({ protocol: 'raft', ...THREE, options, extra_faults: ['lasting-cut'] });
+  expect(searched(raft, 60, only(extraFaults))).toEqual({ violated, idleKinds: [] });
+});
+
+slow.each([
+  [['fields-tear-apart'], true],
+  [[], false],
+])('under torn writes, Raft with the mutants %j fails: %s', (mutants, fails) => {
+  const options = { max_entries: 1, snapshot_threshold: 1 };
+  const keys = { protocol: 'raft', ...THREE, disk: { sync_ms: 0.5 }, options, mutants };
+  const raft = subject({ ...keys, extra_faults: ['torn-write'] });
+  const { violated, idleKinds } = searched(raft, 200, only(extraFaults));
+  expect({ fails: violated !== null, idleKinds }).toEqual({ fails, idleKinds: [] });
+});
