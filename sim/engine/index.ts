@@ -102,7 +102,7 @@ export type {
 } from './network/error-replies.ts';
 export { fileCallNames, type FileCallName } from './nodes/failpoints.ts';
 export type { ExitEffects, ExitLog } from './world-interface.ts';
-export type { Failpoint, FileCall, FileEffects } from './nodes/failpoints.ts';
+export type { Failpoint, FileCall, FileEffects, SlowSync } from './nodes/failpoints.ts';
 export { defaultDisk, Disk } from './nodes/disk.ts';
 export type { DiskConfig, DiskFaults, Outgoing, PowerLoss, Write } from './nodes/disk.ts';
 export type { CallSource, ClassDetails, WithClassDetails } from './nodes/class-details.ts';

@@ -310,7 +310,8 @@ export interface Protocol<
   ledGroup?(state: State): { readonly members: readonly NodeId[]; readonly load: number } | null;
   /**
    * If safety depends on clocks (leases): the drift that the protocol tolerates, in parts per
-   * million. A search stays within it and injects no clock jumps. Default or null: any clock.
+   * million. A search stays within it, and injects clock jumps only if its fault model names them.
+   * Default or null: any clock.
    */
   driftBoundPpm?(options: Options): number | null;
   /**

@@ -18,9 +18,10 @@ export function tallyFaults(of: WithNodes, world: World, tally: Tally): void {
   if (isClass) addFact(tally, 'of-class');
   const subject = faultSubjectOf(of.scenario, isClass);
   const injected: FaultAction[] = [];
-  for (const { action, result } of outcomesOfFaults(world)) {
+  for (const { action, result, isProlonging } of outcomesOfFaults(world)) {
     if (result === 'missed' && familyOf(action.kind) !== null) {
-      if (entries.length > 0) addFact(tally, runFact('missed', action.kind));
+      if (isProlonging === true) injected.push(action);
+      else if (entries.length > 0) addFact(tally, runFact('missed', action.kind));
       continue;
     }
     injected.push(action);

@@ -14,6 +14,8 @@ export interface Outcome {
    * met nothing to act on.
    */
   result: 'hit' | 'idle' | 'missed';
+  /** It has stopped no node, but keeps one stopped for longer. */
+  readonly isProlonging?: boolean;
 }
 
 interface Waiting {
@@ -36,7 +38,8 @@ export function outcomesOfFaults(world: World): Outcome[] {
   const outcomes = oldestFirst<Struck>(world.struck).map((struck): Outcome => {
     const { action, done, event = -1 } = struck;
     takeHitsBefore(event);
-    if (isMiss(done) || unreached.has(struck)) return { action, result: 'missed' };
+    if (isMiss(done) || unreached.has(struck))
+      return { action, result: 'missed', isProlonging: 'prolonged' in done };
     if (done.kind === 'heal') watch.heal((done as HealFault).what, event);
     const marks = rowOf(done.kind)?.awaits?.(done as Fault) ?? null;
     return marks === null ? { action, result: 'hit' } : watch.add(struck, marks);

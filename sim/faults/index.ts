@@ -70,7 +70,7 @@ export {
   writableKinds,
   writeFault,
 } from './kinds/table.ts';
-export { limitsOf, withinLimits, type DrawLimits } from './limits.ts';
+export { limitsOf, reachesClients, withinLimits, type DrawLimits } from './limits.ts';
 export { latestFaultText } from './undoing.ts';
 export type { WritableKind } from './kinds/table.ts';
 export {

@@ -9,7 +9,7 @@ export interface DrawLimits {
   /** See `Protocol.driftBoundPpm`. */
   readonly driftBoundPpm?: number | null;
   /** Loss and delay also hit the links between their node and the workload's clients. */
-  readonly reachesClients?: boolean;
+  readonly hitsClients?: boolean;
   readonly hasEarlierFaults?: boolean;
 }
 
@@ -20,7 +20,7 @@ export function limitsOf(nodes: Nodes, hasClients: boolean): DrawLimits {
   if (nodes.hasEarlierFaults === true) return { hasEarlierFaults: true };
   return {
     driftBoundPpm: nodes.protocol.driftBoundPpm?.(nodes.options) ?? null,
-    reachesClients: hasClients && nodes.hosts === undefined,
+    hitsClients: hasClients && nodes.hosts === undefined,
   };
 }
 
@@ -42,11 +42,15 @@ export function withinLimits(
 
 /** A drift is as large as its bound, because a smaller one would test less. */
 export function limitedFault<F extends Fault>(fault: F, limits: DrawLimits): F {
-  const { driftBoundPpm = null, reachesClients = false } = limits;
+  const { driftBoundPpm = null, hitsClients = false } = limits;
   if (fault.kind === 'clock-drift' && driftBoundPpm !== null)
     return { ...fault, ppm: Math.sign(fault.ppm) * driftBoundPpm };
-  const isLate = fault.kind === 'loss' || fault.kind === 'delay';
-  return isLate && reachesClients ? { ...fault, clients: true } : fault;
+  return hitsClients && reachesClients(fault.kind) ? { ...fault, clients: true } : fault;
+}
+
+/** A protocol must detect the retries that these cause. No drawn fault repeats a request. */
+export function reachesClients(kind: string): boolean {
+  return kind === 'loss' || kind === 'delay';
 }
 
 /** A run loses at most one machine or disk, because no system keeps its data without all copies. */

@@ -6,7 +6,7 @@ import type { FaultAction, World } from '../engine/index.ts';
 import { problemsOf } from './effects/disks.ts';
 import { LinkRule, sparesClients } from './effects/links.ts';
 import type { Fault, MessageFault } from './fault.ts';
-import { list, ms } from './format.ts';
+import { list, ms, verb } from './format.ts';
 import { linkKinds } from './kinds/links.ts';
 import { familyOf, faultText } from './kinds/table.ts';
 import { endsRandomFaults } from './plan.ts';
@@ -22,6 +22,12 @@ export function latestFaultText(world: World, done: FaultAction): string | null 
   // The stall of a failpoint outlasts a `heal`.
   const isIdle = kind === 'end' && what !== 'failpoint' && !lastUnhealed(world, what as string);
   const text = isIdle ? null : faultText(done, length);
+  const prolonged = done['prolonged'] as readonly string[] | undefined;
+  if (prolonged !== undefined) {
+    const stay = `${list(prolonged)} ${verb(prolonged.length, 'stays', 'stay')}`;
+    const longer = `${stay} ${kind === 'pause' ? 'paused' : 'down'} for longer`;
+    return text === null ? longer : `${text}; ${longer}`;
+  }
   if (text === null) return null;
   if (kind === 'end') return partialEndText(world, done['fault'] as Fault) ?? text;
   if (world.struck !== null && endsRandomFaults(world.struck.action))

@@ -1,7 +1,14 @@
 /** The fault model as users write it: in a scenario, in `simulate`, and in `--faults`. */
 import { z } from 'zod';
 import { nodeName } from '../engine/index.ts';
-import { endsProcess, faultNames, isOnLinks, targetOf, typicalFaultOf } from '../faults/index.ts';
+import {
+  endsProcess,
+  faultNames,
+  isOnLinks,
+  reachesClients,
+  targetOf,
+  typicalFaultOf,
+} from '../faults/index.ts';
 import type { FaultModel, FaultName } from '../faults/index.ts';
 import type { Located, Path } from './check/issues.ts';
 import { peersOf, type Machine } from './peers.ts';
@@ -52,6 +59,8 @@ export interface Cluster {
   readonly programs?: Readonly<Record<string, Target>> | undefined;
   readonly nodes: number;
   readonly versions?: number | undefined;
+  /** Those of a protocol's workload. Loss and delay hit their links too. */
+  readonly clients?: number | undefined;
   /** A fault that ends a process hits these programs only if it names them. */
   readonly volatile?: readonly string[];
 }
@@ -150,5 +159,6 @@ function whyImpossible(kind: FaultName, hosts: readonly string[], cluster: Clust
   const { isOnlyForPrograms, needs } = targetOf(typicalFaultOf(kind));
   if (isOnlyForPrograms && cluster.programs === undefined) return 'needs programs';
   if (hosts.length === 0) return `needs ${needs}`;
+  if (reachesClients(kind) && cluster.programs === undefined && cluster.clients) return null;
   return isOnLinks(kind) && nodesOf(cluster).length === 1 ? 'needs two machines' : null;
 }

@@ -56,6 +56,13 @@ describe('a node', () => {
     }
   });
 
+  test('a signature tells small fractions apart', () => {
+    const effects = effectsOf(stage());
+    const signature = effects.sign({ rate: 0.0001 });
+    expect(effects.verify(signature, { rate: 0.0001 })).toBe(true);
+    expect(effects.verify(signature, { rate: 0.0004 })).toBe(false);
+  });
+
   test.each(['kill', 'fail'] as const)('strikes at a failpoint after its syncs: %s', (effect) => {
     const puppets = stage({ disk: { syncUs: 100 } });
     const { world } = puppets;

@@ -47,14 +47,17 @@ function otherThan(value: unknown): unknown {
 // prettier-ignore
 const parts: readonly (readonly [name: string, create: () => object, shared: string[]])[] = [
   ['a world', () => echoWorld({ clients: 1 }).world, [
-    'protocol', 'options', 'nodeIds', 'actorIndex', 'decisionsSoFar', 'struck', 'exits',
-    'lastFault', 'excused', 'outcomes', 'heldParts', 'usage', 'violation', 'known',
+    'protocol', 'options', 'nodeIds', 'actorIndex', 'decisionsSoFar', 'struck', 'hits', 'spans',
+    'exits', 'noted', 'lastFault', 'excused', 'outcomes', 'heldParts', 'usage', 'violation',
+    'known',
   ]],
   ['a node', () => new NodeRuntime('n1', 0, {}), [
     'destroyedDisk', 'sentAt', 'wroteAt', 'scriptAnswers', 'archive', 'hashes',
   ]],
   ['a client', () => new ClientRuntime('c1', 0, {}), ['open', 'delivered']],
-  ['a disk', () => new Disk(), ['durable', 'believed', 'syncedAtStart', 'failpoints', 'fileCalls']],
+  ['a disk', () => new Disk(), [
+    'durable', 'believed', 'syncedAtStart', 'failpoints', 'slowdowns', 'fileCalls',
+  ]],
   ['a clock', () => new Clock(), []],
   ['the network', () => new Network(defaultNetwork), ['config', 'dropped', 'moved']],
   ['the pending events', () => new PendingEvents(), ['heldSlots']],

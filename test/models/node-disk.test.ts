@@ -57,6 +57,12 @@ class PlainDisk {
     this.now = end;
   }
 
+  hasten(): void {
+    if (this.sync === null) return;
+    const endsAt = Math.min(this.sync.endsAt, this.now + Math.max(1, this.durationUs));
+    this.sync = { ...this.sync, endsAt };
+  }
+
   kill(): void {
     const last = this.isStalled ? this.sync?.lastWrite : this.unsynced.at(-1)?.id;
     if (last !== undefined) this.store(last);
@@ -126,6 +132,7 @@ property('the disk of a node equals a plain one', { runs: 150, steps: 120, reach
     const fault = { kind: 'disk', nodes, problem, byUs: SLOW_US } as const;
     const ends = model.problems.delete(problem);
     if (!ends) model.problems.add(problem);
+    if (ends && problem === 'slow') model.hasten();
     if (ends && problem === 'lying-fsync') model.durable = model.cached;
     puppets.inject(ends ? { kind: 'end', what: 'disk', fault } : fault);
   }

@@ -97,7 +97,7 @@ property('nodes stop, return and keep their disks as each fault says', ofNodes, 
 property('a clock shows true time plus its jumps and drift', { runs: 100, steps: 10 }, (trial) => {
   const run = echoWorld({ nodes: trial.between(1, 4), everyMs: 0 });
   const { world, notes } = run;
-  const clocks = world.nodeIds.map((id) => ({ id, aheadUs: 0, ppm: 0 }));
+  const clocks = world.nodeIds.map((id) => ({ id, aheadUs: 0, ppm: 0, hasJumped: false }));
   let nowMs = 0;
   for (let step = 0; step < trial.steps; step++) {
     const nodes = someOf(trial, world);
@@ -106,10 +106,12 @@ property('a clock shows true time plus its jumps and drift', { runs: 100, steps:
     const ends = trial.oneIn(3);
     const duration = ends ? { forUs: 1000 * waitMs } : {};
     const kind = trial.pick(['clock-step', 'clock-step', 'clock-drift', 'clock-drift', 'heal']);
+    const ppmBefore = named.map(({ ppm }) => ppm);
+    const byUs = trial.between(-5000, 5000);
     if (kind === 'clock-step') {
-      const byUs = trial.between(-5000, 5000);
       inject(run, { kind, nodes, byUs, ...duration });
       for (const clock of named) clock.aheadUs += byUs;
+      for (const clock of named) clock.hasJumped ||= !ends;
     } else if (kind === 'clock-drift') {
       const ppm = 1000 * trial.between(-500, 500);
       inject(run, { kind, nodes, ppm, ...duration });
@@ -120,15 +122,16 @@ property('a clock shows true time plus its jumps and drift', { runs: 100, steps:
         .map(({ id }) => id);
       inject(run, { kind, what: 'clocks' });
       expect(notes.faults.at(-1)?.['healed']).toEqual(wrong.length > 0 ? { clocks: wrong } : {});
-      for (const clock of clocks) Object.assign(clock, { aheadUs: 0, ppm: 0 });
+      for (const clock of clocks) Object.assign(clock, { aheadUs: 0, ppm: 0, hasJumped: false });
     }
 
     nowMs += waitMs;
     runUntil(world, nowMs);
     for (const clock of clocks) clock.aheadUs += (waitMs * clock.ppm) / 1000;
-    for (const clock of ends ? named : []) {
-      if (kind === 'clock-step') clock.aheadUs = 0;
-      if (kind === 'clock-drift') clock.ppm = 0;
+    for (const [i, clock] of (ends ? named : []).entries()) {
+      const hasOtherFault = clock.hasJumped || clock.ppm !== 0;
+      if (kind === 'clock-step') clock.aheadUs = hasOtherFault ? clock.aheadUs - byUs : 0;
+      if (kind === 'clock-drift') clock.ppm = ppmBefore[i] as number;
     }
     const readings = world.nodes.map(({ clock }) => clock.read(world.now));
     expect(readings).toEqual(clocks.map(({ aheadUs }) => 1000 * nowMs + aheadUs));

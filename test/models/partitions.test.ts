@@ -95,19 +95,18 @@ property(
       active = active.filter(({ untilMs }) => untilMs > nowMs);
       const drawn = trial.oneIn(6) ? active[0] : drawPartition(trial, names);
       if (trial.oneIn(8)) {
-        // The end that a healed partition has scheduled would also end an equal later one.
-        nowMs += 30;
         inject(run, { kind: 'heal', what: trial.pick(['all', 'partitions']) });
-        runUntil(run.world, nowMs);
         active = [];
       } else if (drawn && trial.oneIn(2)) {
         const forMs = trial.oneIn(4) ? Infinity : trial.between(1, 30);
         inject(run, { ...drawn.fault, ...(forMs < Infinity && { forUs: 1000 * forMs }) });
-        const isRepeated = active.some(
+        const equal = active.find(
           ({ fault }) => JSON.stringify(fault) === JSON.stringify(drawn.fault),
         );
-        trial.reach('a repeated partition', isRepeated);
-        if (!isRepeated) active.push({ ...drawn, sinceMs: nowMs, untilMs: nowMs + forMs });
+        trial.reach('a repeated partition', equal !== undefined);
+        const untilMs = Math.max(equal?.untilMs ?? 0, nowMs + forMs);
+        const prolonged = { ...drawn, sinceMs: equal?.sinceMs ?? nowMs, untilMs };
+        active = [...active.filter((one) => one !== equal), prolonged];
       }
 
       const down = active.filter(

@@ -33,6 +33,8 @@ export interface Write {
   readonly token: number;
   readonly fields: object;
   readonly barrier: boolean;
+  /** When its sync ends, if its process has already counted on that time. */
+  readonly dueAt?: number;
   /** The messages that wait for this write, if any. */
   outbox: Outgoing[] | null;
 }
@@ -84,6 +86,7 @@ const healthy: DiskFaults = {
 };
 
 const NO_FAILPOINTS: readonly ArmedFailpoint[] = [];
+const NO_SLOWDOWNS: Disk['slowdowns'] = [];
 
 export class Disk {
   /** What survives a crash; null on a disk that was never written. */
@@ -100,6 +103,8 @@ export class Disk {
   failpoints = NO_FAILPOINTS;
   /** When the last call that a failpoint has stalled goes on. */
   stalledUntil = 0;
+  /** The faults that make `faults.slowUs`, each with its end as far as that is known. */
+  slowdowns: readonly { readonly byUs: number; readonly untilUs: number }[] = NO_SLOWDOWNS;
   fileCalls: FileCallLog | null = null;
 
   /** Whether a message sent now has to wait for a write. */
@@ -107,6 +112,11 @@ export class Disk {
     const { writes } = this;
     for (let i = writes.length - 1; i >= 0; i--) if ((writes[i] as Write).barrier) return true;
     return false;
+  }
+
+  /** When the last write with a `dueAt` ends, or 0. */
+  get lastDueAt(): number {
+    return this.writes.findLast(({ dueAt }) => dueAt !== undefined)?.dueAt ?? 0;
   }
 
   /** Why no sync can begin, or null if one can. */
@@ -223,14 +233,16 @@ export class Disk {
     // Durable fields and queued writes are never changed in place: sharing them is safe.
     copy.durable = this.durable;
     copy.believed = this.believed;
-    for (const { token, fields, barrier, outbox } of this.writes) {
-      copy.write({ token, fields, barrier, outbox: outbox?.slice() ?? null });
+    for (const { token, fields, barrier, outbox, dueAt } of this.writes) {
+      const write = { token, fields, barrier, outbox: outbox?.slice() ?? null };
+      copy.write(dueAt === undefined ? write : { ...write, dueAt });
     }
     copy.syncedAtStart = this.syncedAtStart;
     copy.syncing = this.syncing;
     copy.nextToken = this.nextToken;
     copy.failpoints = this.failpoints;
     copy.stalledUntil = this.stalledUntil;
+    copy.slowdowns = this.slowdowns;
     copy.fileCalls = this.fileCalls;
     copy.faults = merged(this.faults, {});
     return copy;

@@ -13,7 +13,7 @@ import { noteHit, type Mark } from '../hits.ts';
 import type { DnsView } from '../network/kernel.ts';
 import { keysUnderWay } from '../network/streams.ts';
 import type { ErrorHit, ErrorPlan } from '../network/error-replies.ts';
-import type { Failpoint, FileCallLog } from './failpoints.ts';
+import type { Failpoint, FileCallLog, SlowSync } from './failpoints.ts';
 import { kill } from './lifecycle.ts';
 import { disarm, type NodeRuntime } from './node.ts';
 import type { WriteNote } from '../notes.ts';
@@ -212,6 +212,20 @@ export class NodeActions implements Effects<AnyMessage, string> {
     return waiting.length === 0 ? undefined : waiting.map(({ point }) => point);
   }
 
+  get hasEarlierFaults(): boolean {
+    return this.world.config.hasEarlierFaults === true;
+  }
+
+  slowSyncs(): readonly SlowSync[] | undefined {
+    const { slowdowns } = this.node.disk;
+    if (slowdowns.length === 0) return undefined;
+    const { now, config } = this.world;
+    return slowdowns.map(({ byUs, untilUs }) => ({
+      takesMs: (byUs + config.disk.syncUs) / 1000,
+      latestEnd: this.monotonic() + (untilUs - now + config.disk.syncUs) / 1000,
+    }));
+  }
+
   madeFileCalls(calls: FileCallLog['calls'], counted: readonly Failpoint[] = []): void {
     const [{ world }, { disk }] = [this, this.node];
     disk.fileCalls = { at: world.now, calls, before: disk.fileCalls };
@@ -221,7 +235,8 @@ export class NodeActions implements Effects<AnyMessage, string> {
         // The process has run ahead of its syncs. One is in flight, and the next covers the rest.
         const waitUs = disk.blocked ? 2 * (world.config.disk.syncUs + disk.faults.slowUs) + 1 : 0;
         const strike = { ...armed.strike, hit: point.hit };
-        world.scheduleFault(world.now + waitUs, strike);
+        const stallUs = point.effect === 'stall' ? 1000 * point.stallMs : 0;
+        world.scheduleFault(Math.max(world.now + waitUs, disk.lastDueAt - stallUs + 1), strike);
         // The process has seen the error already, so the run may end before that event.
         if (point.effect === 'fail') this.log({ event: 'machine', context: { failed: strike } });
       }
@@ -304,6 +319,14 @@ export class NodeActions implements Effects<AnyMessage, string> {
   }
 
   persist(options?: { readonly barrier: boolean }): WriteToken {
+    return this.write(options?.barrier ?? true);
+  }
+
+  persistFor(ms: number): WriteToken {
+    return this.write(true, this.world.now + this.node.clock.duration(Math.ceil(ms * 1000)));
+  }
+
+  private write(barrier: boolean, dueAt?: number): WriteToken {
     const { world, node } = this;
     const disk = node.disk;
     const token = disk.nextToken++;
@@ -311,12 +334,13 @@ export class NodeActions implements Effects<AnyMessage, string> {
     const { state } = node;
     this.copier ??= copierOf(world.protocol.durable);
     const fields = state === null ? this.first : this.copier(state, disk.durable);
-    if (syncTime(world, disk) === 0 && disk.writes.length === 0) {
+    if (syncTime(world, disk) === 0 && disk.writes.length === 0 && dueAt === undefined) {
       disk.settle(fields);
       if (world.protocol.onPersisted !== undefined) this.written.push(token);
       return token;
     }
-    disk.write({ token, fields, barrier: options?.barrier ?? true, outbox: null });
+    const write = { token, fields, barrier, outbox: null };
+    disk.write(dueAt === undefined ? write : { ...write, dueAt });
     startSync(world, node);
     return token;
   }
@@ -416,12 +440,20 @@ export function startSync(world: World, node: NodeRuntime): void {
   if (disk.faults.slowUs > 0) noteHit(world, 'slow', node.id);
   const last = world.config.disk.syncsSingly ? disk.writes.findIndex((one) => one.barrier) : -1;
   disk.syncing = last < 0 ? disk.writes.length : last + 1;
-  const at = world.now + Math.max(1, syncTime(world, disk));
+  let at = world.now + Math.max(1, syncTime(world, disk));
+  // A write with its own time has a sync to itself, and earlier ones do not hold it up.
+  const timed = disk.writes.findIndex(({ dueAt }) => dueAt !== undefined);
+  if (timed >= 0) {
+    const dueAt = Math.max(world.now + 1, disk.writes[timed]?.dueAt ?? 0);
+    disk.syncing = Math.max(1, timed);
+    at = timed === 0 ? dueAt : Math.min(at, dueAt);
+  }
   world.schedule.add(EventKind.disk, at, node.index, -1, null, '', '', world.eventIndex);
 }
 
 /** The disk has become faster, so its sync in progress ends no later than one that began now. */
 export function hastenSync(world: World, { disk, index }: NodeRuntime): void {
+  if (disk.writes[0]?.dueAt !== undefined) return;
   const { schedule, now, config } = world;
   const at = now + Math.max(1, config.disk.syncUs + disk.faults.slowUs);
   const late: PendingEvent[] = [];

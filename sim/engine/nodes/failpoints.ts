@@ -44,11 +44,23 @@ export interface FileCallLog {
   readonly before: FileCallLog | null;
 }
 
+/** A fault that slows syncs. Times are milliseconds on the node's monotonic clock. */
+export interface SlowSync {
+  readonly takesMs: number;
+  /** The fault ends just before. Infinity if its end is not known. */
+  readonly latestEnd: number;
+}
+
 /** The effects of a protocol whose nodes have files. */
 export interface FileEffects {
   /** The start-up is over, and the run's duration is not. */
   readonly isWithinDuration?: boolean;
   failpoints?(): readonly Failpoint[] | undefined;
+  slowSyncs?(): readonly SlowSync[] | undefined;
+  /** See `WorldConfig.hasEarlierFaults`. */
+  readonly hasEarlierFaults?: boolean;
+  /** Like `persist`, for a write whose sync ends after this time on the node's clock. */
+  persistFor?(ms: number): number;
   /** Passes a tick to the observer. Unlike a log event, it is in no trace and no hash. */
   showTick?(tick: object): void;
   /** `counted`: the failpoints after these calls. */

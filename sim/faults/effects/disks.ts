@@ -1,6 +1,7 @@
 /** Disk faults: faked fsync, torn or lost writes, corruption, and slow, full or failing disks. */
 import {
   crash,
+  EventKind,
   hastenSync,
   kill,
   noteHit,
@@ -10,7 +11,7 @@ import {
   type World,
 } from '../../engine/index.ts';
 import { downUntilEnd, targetsOf, victims } from './nodes.ts';
-import type { CorruptFault, DiskFault } from '../fault.ts';
+import type { CorruptFault, DiskFault, Fault } from '../fault.ts';
 import { drawFault, namesOf, resolveNodes } from '../nodes.ts';
 import type { Performed } from '../performed.ts';
 import { addSetting, addSpan, dropSpans, endSpan, spansOf } from '../spans.ts';
@@ -34,6 +35,9 @@ const problems: readonly Problem[] = [
   'full',
   'failing',
 ];
+
+/** A program counts in milliseconds, so its times may be off by this much. */
+const ROUNDING_US = 2;
 
 const spanOf = (problem: Problem, node: string): string => `disk ${problem} ${node}`;
 
@@ -146,7 +150,31 @@ function longestOf(spans: readonly FaultSpan[]): number {
 /** A sync in progress must not outlive the fault that has slowed it. */
 function setDelay(world: World, index: number, slowUs: number): void {
   const node = world.own(index);
-  const isFaster = slowUs < node.disk.faults.slowUs;
-  node.disk.faults.slowUs = slowUs;
-  if (isFaster && world.config.hasEarlierFaults !== true) hastenSync(world, node);
+  const { disk, id } = node;
+  const isFaster = slowUs < disk.faults.slowUs;
+  disk.faults.slowUs = slowUs;
+  if (world.config.hasEarlierFaults === true) return;
+  const healAt = nextHealOfDisks(world);
+  disk.slowdowns = spansOf(world, spanOf('slow', id))
+    .filter(({ amount }) => amount > 0)
+    .map(({ amount, untilUs }) => ({ byUs: amount, untilUs: Math.min(untilUs, healAt) }));
+  if (!isFaster) return;
+  hastenSync(world, node);
+  if (slowUs > 0 || disk.lastDueAt <= world.now + world.config.disk.syncUs + ROUNDING_US) return;
+  // The program could not foresee this end, and its clocks have moved. So the fault lasts as a
+  // stall does, until its call returns.
+  disk.stalledUntil = Math.max(disk.stalledUntil, disk.lastDueAt);
+  const stall = { kind: 'failpoint', nodes: [id] };
+  world.scheduleFault(disk.lastDueAt, { kind: 'end', what: 'failpoint', fault: stall });
+}
+
+/** Infinity if none is scheduled. */
+function nextHealOfDisks({ schedule }: World): number {
+  let first = Infinity;
+  schedule.each(({ kind, payload, at }) => {
+    const fault = kind === EventKind.fault ? (payload as Fault) : null;
+    if (fault?.kind === 'heal' && ['all', 'disks'].includes(fault.what))
+      first = Math.min(first, at);
+  });
+  return first;
 }

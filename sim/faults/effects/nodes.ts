@@ -229,6 +229,7 @@ function released(
   return indicesOf(free.filter(fits));
 }
 
+/** `done.prolonged` has the nodes that were stopped already, and now stay so for longer. */
 function stopped(
   world: World,
   fault: FaultAction,
@@ -237,5 +238,10 @@ function stopped(
   by: 'restart' | 'resume',
 ): Performed {
   const undo = ending.length === 0 ? null : { kind: by, nodes: namesOf(world, ending) };
-  return { done: { ...fault, nodes: namesOf(world, hit) }, undo };
+  const prolonged = namesOf(
+    world,
+    ending.filter((node) => !hit.includes(node)),
+  );
+  const done = { ...fault, nodes: namesOf(world, hit), ...(prolonged.length > 0 && { prolonged }) };
+  return { done, undo };
 }

@@ -16,11 +16,12 @@ export function withFaultModel(subject: Subject, stated: unknown, place: string)
   const { scenario, catalogue } = subject;
   const { programs, cluster_config: cluster, protocol } = scenario;
   const versions = catalogue.protocols.get(protocol)?.create([]).versions;
+  const clients = scenario.workload?.clients;
   const { data } = statedFaults.safeParse(stated);
   const problems =
     data === undefined
       ? shapeProblems(statedFaults, stated)
-      : resolveFaults(data, { programs, nodes: cluster.nodes, versions }).problems;
+      : resolveFaults(data, { programs, nodes: cluster.nodes, versions, clients }).problems;
   if (data !== undefined && problems.length === 0) return withAllowed(subject, data);
   throw new UsageError(problems.map(({ message }) => `${place}: ${message}`).join('\n'));
 }

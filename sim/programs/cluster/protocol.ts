@@ -5,11 +5,12 @@ import type { ErrorEffects, HitEffects, KnownEffects } from '../../engine/index.
 import type { MachinePlan } from '../../scenario/index.ts';
 import { losePower, momentOf, needsReset, Operations, planFor, tcp } from '../machine/index.ts';
 import { StoredDisk, type Datagram, type End, type Executable } from '../machine/index.ts';
-import type { Disk, Hosts, Input, Moment, Note, Placed } from '../machine/index.ts';
+import type { Disk, Hosts, Input, Moment, Placed } from '../machine/index.ts';
 import type { Process, Segment, ShownTick } from '../machine/index.ts';
 import { isolated, takeStepsInTime, TickCache } from '../node/index.ts';
 import { describePart, nameOfPart, shortText } from '../wire/index.ts';
 import { NODE_BUILD, realMs } from '../../support/io/index.ts';
+import { afterSlowCalls, beginCall, reachedCalls, show, type BlockedCall } from './blocked.ts';
 import { takeSurviving } from './checks/survival.ts';
 import { corruptAmong, diskAfterRefusal } from './corruption.ts';
 import { ErrorReplies } from './network/error-replies.ts';
@@ -26,7 +27,7 @@ import { noteExit } from './servers/exits.ts';
 import { commandOf, endCommand, formingFrom } from './servers/form.ts';
 import { addressed, localSegments, receiveLocal } from './servers/local.ts';
 import { probesOf, readLog, type RunningServer } from './servers/running.ts';
-import { beforeSync, plainObservation, serverObservation, type BeforeSync } from './checks/raft.ts';
+import { plainObservation, serverObservation } from './checks/raft.ts';
 import { workOfStep } from './work.ts';
 
 /** The configuration of the program on one node. */
@@ -71,13 +72,8 @@ export interface ProgramState extends PhaseState {
   said: readonly string[];
   /** The operations that it recorded as a client. */
   readonly operations: Operations;
-  /** Synchronous syncs in flight, each with the operations that complete only after it. */
-  blocked: {
-    readonly token: number;
-    readonly disk: StoredDisk;
-    readonly ends: Note[];
-    readonly before?: BeforeSync;
-  }[];
+  /** Its synchronous calls in flight, oldest first. */
+  blocked: BlockedCall[];
   ended: End | null;
   /** It has received SIGTERM. When it exits, its node is down. */
   isStopping?: true;
@@ -197,10 +193,12 @@ export function programsProtocol(specs: readonly NodeSpec[]): AnyProtocol {
     corrupt: corruptAmong(byId),
     onRequest() {},
     onPersisted(state: ProgramState, token: number, effects: Actions): void {
-      if (state.blocked[0]?.token === token) {
-        for (const note of state.blocked.shift()?.ends ?? []) state.operations.add(note);
-      }
-      take(state, { kind: 'synced' }, effects);
+      const call = state.blocked[0]?.token === token ? state.blocked.shift() : undefined;
+      for (const note of call?.ends ?? []) state.operations.add(note);
+      const { shown, end } = call?.after ?? {};
+      if (shown !== undefined) state.shown = shown;
+      if (end !== undefined) endProcess(state, end, false, effects);
+      else if (call?.isStall !== true) take(state, { kind: 'synced' }, effects);
     },
     observe: (state: ProgramState) => serverObservation(state) ?? plainObservation(state),
     takesPuts: false,
@@ -219,17 +217,19 @@ export function programsProtocol(specs: readonly NodeSpec[]): AnyProtocol {
     onKill(state: ProgramState, effects: Actions): void {
       take(state, { kind: 'hang up' }, effects);
       // The page cache outlives the process, which may have ended by itself before.
-      const written = state.life.written();
-      if (written.digest === 0) return;
+      const slowCall = state.blocked.find(({ after }) => after !== undefined);
+      const written = slowCall?.disk.disk ?? state.life.written();
+      if (written.digest === 0 && slowCall === undefined) return;
       state.disk = new StoredDisk(written);
       effects.persist({ barrier: false });
     },
     onPowerLoss(
-      { life, blocked }: ProgramState,
+      state: ProgramState,
       loss: PowerLoss<ProgramState>,
       effects: Actions,
     ): Partial<ProgramState> {
-      const waiting = blocked.map(({ disk }) => disk.disk);
+      const { life } = state;
+      const waiting = reachedCalls(state).map(({ disk }) => disk.disk);
       const cached = { written: life.written(), waiting, plan: life.harsh };
       return { disk: losePower(cached, loss, effects) };
     },
@@ -300,8 +300,11 @@ export function writeToInput(state: ProgramState, text: string, effects: Actions
   take(state, { kind: 'stdin', text }, effects);
 }
 
-const isRunning = ({ ended, phase, life, isStaggered }: ProgramState): boolean =>
-  ended === null && phase !== 'waiting' && !isStaggered && life.lastTick.haltedBy === null;
+function isRunning(state: ProgramState): boolean {
+  const { ended, phase, life, isStaggered } = state;
+  if (ended !== null || afterSlowCalls(state)?.end !== undefined) return false;
+  return phase !== 'waiting' && !isStaggered && life.lastTick.haltedBy === null;
+}
 
 /** `error-reply` spares probes, stand-ins, and what the servers of a cluster ask each other. */
 function mayFail(caller: NodeSpec | undefined, server: NodeSpec | undefined): boolean {
@@ -366,12 +369,7 @@ function take(state: ProgramState, input: Input, effects: Actions, isCall = fals
       (placeOf(state.life).spec as NodeSpec).pipe?.(state, act.text, effects);
     else if (act.kind === 'datagram') {
       effects.send(act.to, { type: 'Datagram', datagram: act.datagram });
-    } else {
-      state.disk = act.synced;
-      const { waiting: disk } = act;
-      const token = effects.persist({ barrier: disk !== null });
-      if (disk !== null) state.blocked.push({ token, disk, ends: [], ...beforeSync(state.shown) });
-    }
+    } else beginCall(state, act, moment.steady, effects);
   }
   if (fileCalls && isExposed) effects.madeFileCalls?.(fileCalls.made, fileCalls.failpoints);
   for (const one of harsh)
@@ -388,27 +386,39 @@ function take(state: ProgramState, input: Input, effects: Actions, isCall = fals
     if (sync === undefined) state.operations.add(note);
     else sync.ends.push(structuredClone(note));
   }
-  if (shown !== null) state.shown = shown;
+  if (shown !== null) show(state, shown);
   checkSimulated(state, end, effects.self);
   if (server && outputs.commandEnd) endCommand(state, server, outputs.commandEnd);
   if (end !== null) {
-    const next = stepAfter(state.life, end);
-    const mayGoOn = input.kind !== 'hang up' && state.isStopping !== true;
-    if (server && next === null && input.kind !== 'hang up') noteExit(state, server, end, effects);
-    const repaired = mayGoOn && next === null ? diskAfterRefusal(life, end, effects) : undefined;
-    if (mayGoOn && (next !== null || repaired !== undefined)) {
-      if (end.error !== undefined) {
-        effects.log({ event: 'printed', context: { text: end.error } });
-        if (effects.isStarting === true) noteStartLines(state, [end.error]);
-      }
-      return replace(state, effects, next ?? undefined, repaired);
-    }
-    state.ended = end;
-    // A program that has finished its work successfully is not restarted.
-    const isOver = input.kind !== 'hang up' && (end.isDone !== true || end.code !== 0);
-    if (state.isStopping === true) effects.exit?.();
-    else if (isOver && state.restartMs !== null)
-      effects.setTimer('restart', state.restartMs, state.restartMs);
+    const isKilled = input.kind === 'hang up';
+    const later = isKilled ? undefined : afterSlowCalls(state);
+    if (later !== undefined) later.end = end;
+    else if (endProcess(state, end, isKilled, effects)) return;
   }
   if (wakeAt !== null) wakeIn(end === null ? wakeAt - moment.steady : Infinity, effects);
+}
+
+/** Returns whether another process has taken its place at once. */
+function endProcess(state: ProgramState, end: End, isKilled: boolean, effects: Actions): boolean {
+  const { life } = state;
+  const server = serverOf(life);
+  const next = stepAfter(life, end);
+  const mayGoOn = !isKilled && state.isStopping !== true;
+  if (server && next === null && !isKilled) noteExit(state, server, end, effects);
+  const repaired = mayGoOn && next === null ? diskAfterRefusal(life, end, effects) : undefined;
+  if (mayGoOn && (next !== null || repaired !== undefined)) {
+    if (end.error !== undefined) {
+      effects.log({ event: 'printed', context: { text: end.error } });
+      if (effects.isStarting === true) noteStartLines(state, [end.error]);
+    }
+    replace(state, effects, next ?? undefined, repaired);
+    return true;
+  }
+  state.ended = end;
+  // A program that has finished its work successfully is not restarted.
+  const isOver = !isKilled && (end.isDone !== true || end.code !== 0);
+  if (state.isStopping === true) effects.exit?.();
+  else if (isOver && state.restartMs !== null)
+    effects.setTimer('restart', state.restartMs, state.restartMs);
+  return false;
 }

@@ -16,6 +16,8 @@ export class Machine {
   drift = 0;
   /** The latest time on that clock that the program has read, which may be ahead of `steady`. */
   latestReading?: number;
+  /** Until this time on that clock, a synchronous call has waited for the disk. */
+  blockedUntil?: number;
   started = 0;
   startedSteady = 0;
   /** How many random numbers it has drawn. */

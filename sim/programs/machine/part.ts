@@ -157,9 +157,12 @@ export interface World {
   /**
    * Starts an fsync. `afterSync` is the content of the disk once it has completed. For a
    * synchronous call, `beforeSync` is the content until then, and the program's later messages are
-   * held until the fsync completes. For an asynchronous call, `beforeSync` is null.
+   * held until the fsync completes. For an asynchronous call, `beforeSync` is null. On a slow
+   * disk, a synchronous call returns at `until` on the steady clock.
    */
-  persist(afterSync: Disk, beforeSync: Disk | null): void;
+  persist(afterSync: Disk, beforeSync: Disk | null, until?: number): void;
+  /** A failpoint holds a synchronous call until that time. `disk` is the content before it. */
+  stall?(disk: Disk, until: number): void;
 }
 
 /** A world that ignores all outputs, for evaluating shared packages and for replaying inputs. */

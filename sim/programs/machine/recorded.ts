@@ -83,7 +83,10 @@ export function hasCause(tick: Tick, input: Input, moment: Moment): boolean {
   const { wall, steady, diskError, dns, failpoints } = tick.moment;
   const isSameTime = steady === moment.steady && wall === moment.wall && isSame(dns, moment.dns);
   const isSameDisk = diskError === moment.diskError && isSame(failpoints, moment.failpoints);
-  const isSameSpeed = tick.moment.isStorageSlow === moment.isStorageSlow;
+  const isSameSpeed =
+    tick.moment.isStorageSlow === moment.isStorageSlow &&
+    tick.moment.hasEarlierFaults === moment.hasEarlierFaults &&
+    isSame(tick.moment.slowSyncs, moment.slowSyncs);
   const isSameDrift = tick.moment.drift === moment.drift;
   return isSameTime && isSameDrift && isSameDisk && isSameSpeed && isSame(tick.input, input);
 }

@@ -1,6 +1,6 @@
 /** A tick: one input of a process, the moment at which it arrives, and the outputs it causes. */
 import type { AnyMessage, DnsView, Effects, LogEvent, NodeId, Plain } from '../../engine/index.ts';
-import type { ErrorPlan, Failpoint, FileEffects, Mark } from '../../engine/index.ts';
+import type { ErrorPlan, Failpoint, FileEffects, SlowSync, Mark } from '../../engine/index.ts';
 import type { Answer } from './answers.ts';
 import { MOST_ORDERED_CALLS, type OrderedCall } from './call-order.ts';
 import type { FileCalls } from './disk/file-calls.ts';
@@ -47,6 +47,9 @@ export interface Moment {
   readonly diskError: 'ENOSPC' | 'EIO' | null;
   readonly dns: DnsView | null;
   readonly failpoints?: readonly Failpoint[] | undefined;
+  readonly slowSyncs?: readonly SlowSync[] | undefined;
+  /** A failpoint stalls no synchronous call; see `earlier_faults` of a scenario. */
+  readonly hasEarlierFaults?: boolean | undefined;
   /** The behaviour `slow_storage` is on, and applies now. */
   readonly isStorageSlow?: true;
   /** How many uncaught errors of this tick the process survives. Default: none. */
@@ -71,6 +74,8 @@ export function momentOf(
     diskError,
     dns: effects.dns?.() ?? null,
     failpoints: hasFailpoints ? effects.failpoints?.() : undefined,
+    slowSyncs: effects.slowSyncs?.(),
+    hasEarlierFaults: effects.hasEarlierFaults,
   };
 }
 
@@ -91,7 +96,22 @@ export type Act =
   | { readonly kind: 'part'; readonly to: NodeId; readonly message: PartMessage }
   | { readonly kind: 'datagram'; readonly to: NodeId; readonly datagram: Datagram }
   | { readonly kind: 'stdout'; readonly text: string }
-  | { readonly kind: 'disk'; readonly synced: StoredDisk; readonly waiting: StoredDisk | null };
+  | {
+      readonly kind: 'disk';
+      readonly synced: StoredDisk;
+      readonly waiting: StoredDisk | null;
+      readonly wait?: DiskWait;
+    };
+
+/** A synchronous call takes time, because of a fault. */
+interface DiskWait {
+  /** When it returns, on the steady clock. */
+  readonly until: number;
+  /** What the program has observed in this tick before the call. */
+  readonly shown: Readonly<Record<string, Plain>> | null;
+  /** It syncs nothing. */
+  readonly isStall: boolean;
+}
 
 /** An HTTP request that a program has received. */
 export interface Request {
@@ -197,9 +217,15 @@ export class Outputs implements World {
     this.acts.push({ kind: 'datagram', to, datagram });
     this.noteCall({ kind: 'datagram' });
   }
-  persist(afterSync: Disk, beforeSync: Disk | null): void {
-    const synced = new StoredDisk(afterSync);
-    this.acts.push({ kind: 'disk', synced, waiting: beforeSync && new StoredDisk(beforeSync) });
+  persist(afterSync: Disk, beforeSync: Disk | null, until?: number): void {
+    const [synced, waiting] = [new StoredDisk(afterSync), beforeSync && new StoredDisk(beforeSync)];
+    const wait = until !== undefined && { wait: { until, shown: this.shown, isStall: false } };
+    this.acts.push({ kind: 'disk', synced, waiting, ...wait });
+  }
+  stall(disk: Disk, until: number): void {
+    const stored = new StoredDisk(disk);
+    const wait = { until, shown: this.shown, isStall: true };
+    this.acts.push({ kind: 'disk', synced: stored, waiting: stored, wait });
   }
   wake(at: number): void {
     this.wakeAt = at;

@@ -253,6 +253,7 @@ function runTick({ realm, cache }: Origin, it: Instance, input: Input, moment: M
   it.dns = moment.dns;
   it.drift = moment.drift ?? 0;
   it.isStorageSlow = moment.isStorageSlow === true;
+  it.slowSyncs = moment.slowSyncs;
   it.survives = moment.survives ?? 0;
   // A simulated service is not under test.
   const endFileCalls = it.startOptions.isStandIn ? null : watchFileCalls(it, moment, outputs);

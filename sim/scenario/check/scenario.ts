@@ -87,7 +87,8 @@ export function checkMeaning(
 function checkFaultModel(sections: Sections, nodes: number, entry?: ProtocolEntry): Located[] {
   const { allowed_faults: stated, programs } = sections;
   if (stated === undefined) return [];
-  const cluster = { programs, nodes, versions: entry?.create([]).versions };
+  const clients = sections.workload?.clients;
+  const cluster = { programs, nodes, versions: entry?.create([]).versions, clients };
   return resolveFaults(stated, cluster, ['allowed_faults']).problems;
 }
 

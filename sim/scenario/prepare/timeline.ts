@@ -101,8 +101,11 @@ export function searchedModelOf(scenario: Scenario): FaultModel | null {
 }
 
 /** `checkFaultModel` has already verified that an upgrade has a version to go to. */
-function clusterOf({ programs, cluster_config: { nodes }, adapter_workload }: Scenario): Cluster {
-  return { programs, nodes, versions: 2, volatile: volatileIn(programs ?? {}, adapter_workload) };
+function clusterOf(scenario: Scenario): Cluster {
+  const { programs, cluster_config: cluster, workload } = scenario;
+  const volatile = volatileIn(programs ?? {}, scenario.adapter_workload);
+  const clients = scenario.earlier_faults === true ? 0 : workload?.clients;
+  return { programs, nodes: cluster.nodes, versions: 2, volatile, clients };
 }
 
 type WithEntry = { readonly scenario: Scenario } & (

@@ -25,7 +25,11 @@ export class StandInFork {
     this.id = node.id;
     this.program = state.program;
     this.life = state.life.fork();
-    this.moment = { ...momentOf(actions.of(node), state.setupMs), diskError: null };
+    this.moment = {
+      ...momentOf(actions.of(node), state.setupMs),
+      diskError: null,
+      slowSyncs: undefined,
+    };
   }
 
   /** Advances the fork's virtual time until it has answered. */

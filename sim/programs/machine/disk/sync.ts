@@ -7,7 +7,7 @@ import { entriesOf, get } from './table.ts';
 
 interface Process {
   readonly disk: Disk;
-  readonly world: { persist(synced: Disk, waiting: Disk | null): void };
+  readonly world: { persist(synced: Disk, waiting: Disk | null, until?: number): void };
 }
 
 interface SyncKind {
@@ -40,8 +40,9 @@ export class Syncs {
   /**
    * Syncs a file or a directory and, unless `isStrict`, every other directory. Without `done` the
    * sync is synchronous: the program continues at once, as if all syncs so far had completed.
+   * On a slow disk, its clocks are then at `until`.
    */
-  begin(inode: number, kind: SyncKind, done: (() => void) | null): void {
+  begin(inode: number, kind: SyncKind, done: (() => void) | null, until?: number): void {
     const { disk, world } = this.process;
     const effect = coveredBy(disk, inode, kind);
     this.callbacks.push(done);
@@ -49,7 +50,7 @@ export class Syncs {
     const copy = { ...disk };
     if (done === null) {
       makeDurable(disk, effect);
-      world.persist({ ...disk }, copy);
+      world.persist({ ...disk }, copy, until);
     } else {
       this.effects.push(effect);
       makeDurable(copy, effect);

@@ -40,6 +40,7 @@ export class Instance extends EventLoop implements Running {
   /** The error that disk operations currently fail with, or null if the disk works. */
   diskError: 'ENOSPC' | 'EIO' | null = null;
   isStorageSlow = false;
+  slowSyncs: Running['slowSyncs'];
   /** How many more uncaught errors of this tick it survives; see `Moment.survives`. */
   survives = 0;
   onFileCall: Running['onFileCall'];

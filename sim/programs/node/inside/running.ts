@@ -2,7 +2,7 @@
  * A running program as the simulated Node modules see it. Types only; instance.ts implements them.
  */
 import type { ProcessOptions } from '../../machine/index.ts';
-import type { DnsView, NodeId, OpenStream, Plain } from '../../../engine/index.ts';
+import type { DnsView, SlowSync, NodeId, OpenStream, Plain } from '../../../engine/index.ts';
 import type { Disk } from '../../machine/disk/disk.ts';
 import type { Syncs } from '../../machine/disk/sync.ts';
 import type { Handlers } from '../bridge.ts';
@@ -24,6 +24,7 @@ export interface Running extends Machine {
   readonly end: End | null;
   readonly diskError: 'ENOSPC' | 'EIO' | null;
   readonly isStorageSlow?: boolean;
+  readonly slowSyncs?: readonly SlowSync[] | undefined;
   readonly onFileCall?: FileCalls['add'] | undefined;
   readonly dns: DnsView | null;
   readonly harsh: Harsh;

@@ -2,9 +2,10 @@
 import type { FileCallName } from '../../../../engine/index.ts';
 import type { FileOperation } from '../../../machine/call-order.ts';
 import { running, runtime } from '../../runtime.ts';
+import { stallCall } from './blocking.ts';
 import { fileError } from './errors.ts';
 
-/** An asynchronous call. Only these can stall, because JavaScript cannot be suspended. */
+/** An asynchronous call. The process goes on while it stalls. */
 export interface PoolWork {
   stallMs: number;
 }
@@ -26,7 +27,10 @@ export function failsAt(call: FileCallName, path: string): boolean {
   const it = running();
   if (it.end !== null) return false;
   const hit = it.onFileCall?.(call, path, current !== null);
-  if (hit?.effect === 'stall' && current !== null) current.stallMs += hit.stallMs;
+  if (hit?.effect === 'stall') {
+    if (current === null) stallCall(hit.stallMs);
+    else current.stallMs += hit.stallMs;
+  }
   if (hit?.effect === 'fail') it.world.noteCall?.({ kind: 'failure' });
   return hit?.effect === 'fail';
 }

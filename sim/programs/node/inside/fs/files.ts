@@ -14,6 +14,7 @@ import { noteSought } from '../../../machine/disk/sought.ts';
 import { running } from '../../runtime.ts';
 import { SYNC_FLAGS, type Transfer } from './arguments.ts';
 import { deviceInode, devices, type Device } from './devices.ts';
+import { blockUntil, endOfSlowSync } from './blocking.ts';
 import { fileError } from './errors.ts';
 import { failsAt, noteFile, reach } from './failpoints.ts';
 import { contentOf, diskFaultError, countOpen, create, expectSpace, locate, now } from './tree.ts';
@@ -189,6 +190,8 @@ export function sync(descriptor: number, syscall: string, done: (() => void) | n
   }
   if (it.diskError === 'EIO') throw diskFaultError('EIO', syscall);
   if (fails) throw fileError('EIO', syscall);
-  it.syncs.begin(number, { isStrict, isDataOnly: syscall === 'fdatasync' }, done);
+  const until = done === null ? endOfSlowSync() : undefined;
+  if (until !== undefined) blockUntil(until);
+  it.syncs.begin(number, { isStrict, isDataOnly: syscall === 'fdatasync' }, done, until);
   noteFile({ kind: 'sync', path: pathBehind(descriptor), isBlocking: done === null });
 }

@@ -61,7 +61,9 @@ export abstract class EventLoop extends Machine {
 
   /** Starts a tick for an input. The caller then runs `step` in the realm until no work remains. */
   begin(wall: number, steady: number, act: () => void): void {
-    this.wall = Math.max(wall, 0);
+    // An input that arrives during a synchronous call is handled when that has returned.
+    const waitMs = Math.max(0, (this.blockedUntil ?? steady) - steady);
+    this.wall = Math.max(wall + waitMs, 0);
     this.steady = Math.max(steady, this.steady);
     this.clockReads = 0;
     this.act = act;
