@@ -3,7 +3,8 @@ name: a write that first queries the newest timestamp is never lost to a fast cl
 description: >
   The same as lost-update, with the same clocks, but a write queries a majority for the newest
   timestamp and picks the next higher one (Lynch and Shvartsman 1997). This costs one more round
-  trip, and clocks no longer matter. Watch the Query before each write's Propagate.
+  trip, and clocks no longer matter: Schism warns that the fault hit nothing, because no node reads
+  its clock. Watch the Query before each write's Propagate.
 protocol: quorum-register
 options: { timestamps: logical }
 cluster_config: { nodes: 3, failure_tolerance: 1 }

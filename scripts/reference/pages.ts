@@ -1,6 +1,7 @@
 /** The generated pages that come from values. scripts/tools has those from types. */
 import { checks } from './checks.ts';
 import { flags, names } from './commands.ts';
+import { faultTargets } from './faults.ts';
 import { scenarioFields, serviceOptions } from './fields.ts';
 import { noteKinds } from './notes.ts';
 import { protocolRules } from './rules.ts';
@@ -27,6 +28,7 @@ export const generatedPages: readonly GeneratedPage[] = [
   page('fields', 'Scenario fields', scenarioFields),
   page('service-options', 'Options of services', serviceOptions),
   page('names', 'Names', names),
+  page('fault-targets', 'What each fault applies to', faultTargets),
   page('notes', 'Kinds of notes', noteKinds),
   page('rules', 'Rules of protocols', protocolRules),
   page('checks', 'Ids of checks', checks),

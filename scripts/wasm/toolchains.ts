@@ -38,7 +38,11 @@ function clang(args: readonly string[], out: string): void {
 }
 
 /** The small modules whose WebAssembly is committed beside their source. */
-export const ownCores = ['scenarios/compiled/backup', 'test/compiled/probe'];
+export const ownCores = [
+  'scenarios/compiled/backup',
+  'test/compiled/probe',
+  'test/faults/table/witnesses/module',
+];
 
 export function buildOwn(core: string, out: string): void {
   const bare = ['--target=wasm32', '-nostdlib', '-mbulk-memory', '-msimd128', '-Wl,--no-entry'];

@@ -38,11 +38,12 @@ export function tallyFaults(of: WithNodes, world: World, tally: Tally): void {
 function tallyEffect(fault: Fault, hasHit: boolean, subject: Subject, tally: Tally): void {
   const { kind } = fault;
   const row = rowOf(kind);
+  if (row === undefined) return;
+  const target = targetOf(fault);
+  const isElsewhere = target.isIdleElsewhere === true && !mayHave(subject, target);
+  if (row.awaits === undefined && !isElsewhere) return;
   const problem = kind === 'disk' ? fault.problem : '';
-  if (row?.awaits !== undefined) addFact(tally, runFact('fault-effect', { kind, problem, hasHit }));
-  // A new address is only a restart for a node without addresses.
-  else if (row?.appliesTo === 'address' && !mayHave(subject, targetOf(fault)))
-    addFact(tally, runFact('fault-effect', { kind, problem, hasHit: false }));
+  addFact(tally, runFact('fault-effect', { kind, problem, hasHit: hasHit && !isElsewhere }));
 }
 
 /** Two equal entries of the timeline need two injected faults. */

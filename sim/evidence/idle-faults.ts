@@ -1,7 +1,7 @@
 /** Finds the kinds of faults that a test names, and that have hit nothing. */
-import { recordsIn, type Tally } from '../engine/index.ts';
+import { hasFact, recordsIn, type Tally } from '../engine/index.ts';
 import { mayHave, modelNamesOf, ordinaryFaults, planParts, processParts } from '../faults/index.ts';
-import { targetOf, typicalFaultOf } from '../faults/index.ts';
+import { rowOf, targetOf, typicalFaultOf } from '../faults/index.ts';
 import type { Fault, Subject, Target } from '../faults/index.ts';
 import { reason, type Reason } from '../reasons/index.ts';
 import { faultOf, faultModelOf, namedKindsOf, scheduledFaults } from '../scenario/index.ts';
@@ -25,8 +25,8 @@ interface Named {
   readonly isDrawn: boolean;
   /** The model has left it out, because the test has no place for it. */
   readonly isLeftOut?: boolean;
-  /** No other code tells that it was never injected. */
-  readonly isExtra?: boolean;
+  /** No other code tells why it was never injected. */
+  readonly isUntold?: boolean;
 }
 
 export function idleFaultWarnings(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
@@ -38,7 +38,7 @@ export function idleFaultWarnings(scenario: Scenario, tally: Readonly<Tally>): R
     ...ofModel(scenario),
     ...(tally.searched === undefined ? [] : ofExtraFaults(scenario)),
     ...ofRandomFaults(scenario),
-    ...ofEntries(scenario),
+    ...ofEntries(scenario, tally),
   ];
   const warnings = new Map<string, Reason>();
   for (const named of all) {
@@ -46,7 +46,7 @@ export function idleFaultWarnings(scenario: Scenario, tally: Readonly<Tally>): R
     if (warnings.has(named.name) || own.some(({ hasHit }) => hasHit)) continue;
     const mayHit = named.isLeftOut !== true && mayHave(subject, named.target);
     // Other codes tell of a kind that could have been injected, and was not.
-    const isToldElsewhere = own.length === 0 && named.isExtra !== true;
+    const isToldElsewhere = own.length === 0 && named.isUntold !== true;
     if (mayHit && (isToldElsewhere || (named.isDrawn && !judgesDrawn))) continue;
     const { instead, purpose } = substituteFor(named.target, subject);
     const data = { kind: named.name, needs: named.target.needs, instead };
@@ -95,7 +95,7 @@ function ofExtraFaults({ extra_faults: names = [], programs }: Scenario): Named[
       target: targetOf(isOwnKind ? ({ kind: name } as Fault) : typicalFaultOf(name)),
       covers: (effect) => (isOwnKind ? effect.kind === name : modelNamesOf(effect).includes(name)),
       isDrawn: true,
-      isExtra: true,
+      isUntold: true,
     };
   });
 }
@@ -114,7 +114,7 @@ function ofRandomFaults({ random_faults: random }: Scenario): Named[] {
 }
 
 /** A fault that ends another one, such as `clock-drift` with a rate of 0, has nothing to hit. */
-function ofEntries(scenario: Scenario): Named[] {
+function ofEntries(scenario: Scenario, tally: Readonly<Tally>): Named[] {
   const faults = [...scenario.faults.map(faultOf), ...scheduledFaults(scenario)];
   return faults.flatMap((fault): Named[] => {
     // `no-lie-told` is about Byzantine nodes.
@@ -122,6 +122,8 @@ function ofEntries(scenario: Scenario): Named[] {
     const problem = fault.kind === 'disk' ? fault.problem : '';
     const name = fault.kind === 'repeat' ? 'duplicate' : problem || fault.kind;
     const covers = (effect: Effect) => effect.kind === fault.kind && effect.problem === problem;
-    return [{ name, target: targetOf(fault), covers, isDrawn: false }];
+    const isOfConnections = rowOf(fault.kind)?.appliesTo === 'connection';
+    const hasMissed = isOfConnections && hasFact(tally, 'missed', fault.kind);
+    return [{ name, target: targetOf(fault), covers, isDrawn: false, isUntold: hasMissed }];
   });
 }

@@ -56,8 +56,9 @@ class Watch {
 
   add({ action, done, at = 0, event = -1 }: Struck, marks: readonly Mark[]): Outcome {
     const outcome: Outcome = { action, result: 'idle' };
-    const untilUs = at + ((action['forUs'] as number | undefined) ?? Infinity);
-    const isHitOnce = targetOf(done as Fault).isHitOnce === true;
+    const { isHitOnce = false, outlastsFault } = targetOf(done as Fault);
+    const { forUs } = action;
+    const untilUs = typeof forUs === 'number' && !outlastsFault ? at + forUs : Infinity;
     const one = { outcome, family: familyOf(done.kind), event, untilUs, isHitOnce };
     for (const key of marks.map(keyOf)) {
       const others = this.waiting.get(key);

@@ -1,8 +1,8 @@
 /** What a fault can act on, and which nodes have that. Each row names one in its `appliesTo`. */
 
 /** `protocol` is a built-in one or a module, and `compiled` a WebAssembly module. */
-export const nodeTypes = ['protocol', 'class', 'compiled', 'programs', 'maelstrom'] as const;
-export type NodeType = (typeof nodeTypes)[number];
+const nodeTypes = ['protocol', 'class', 'compiled', 'programs', 'maelstrom'] as const;
+type NodeType = (typeof nodeTypes)[number];
 
 /** The nodes of a test. */
 export interface Subject {
@@ -22,6 +22,10 @@ export interface Target {
   readonly isOnlyForPrograms?: true;
   /** A hit belongs to the latest such fault alone, because each acts only once. */
   readonly isHitOnce?: true;
+  /** The fault is performed on other nodes too, where it lacks its own effect. */
+  readonly isIdleElsewhere?: true;
+  /** The effect stays after the fault's end, until a `heal`. */
+  readonly outlastsFault?: true;
   /** What serves in its place. The default of `ofPrograms` is `instead`. */
   readonly instead?: Substitute;
   readonly ofPrograms?: Substitute;
@@ -40,6 +44,7 @@ const RETRY: Substitute = {
   kinds: ['break', 'error-reply'],
   purpose: 'to make a caller repeat its request',
 };
+const MAY_LIE: readonly NodeType[] = ['protocol', 'class', 'compiled', 'programs'];
 const RESTART = use('kill', 'to restart a node');
 const HOLD = use('pause', 'to hold a node up');
 
@@ -76,6 +81,7 @@ export const targets = {
     needs: 'programs that reach each other by IP addresses',
     of: ['programs'],
     isOnlyForPrograms: true,
+    isIdleElsewhere: true,
     instead: RESTART,
   },
   request: {
@@ -91,6 +97,17 @@ export const targets = {
     instead: RESTART,
   },
   clock: { needs: 'a node that uses its clock while it is wrong', instead: HOLD },
+  'clock rate': {
+    needs: 'a node that uses its clock once it has drifted',
+    outlastsFault: true,
+    instead: HOLD,
+  },
+  timer: {
+    needs: 'a timer that Schism runs, whereas a program runs its own',
+    of: ['protocol', 'class', 'compiled'],
+    isIdleElsewhere: true,
+    instead: use('clock-drift', 'to make timers fire early'),
+  },
   write: { needs: 'a node that writes to its disk while it lasts', instead: HOLD },
   'synced write': {
     needs: 'a crash after a sync, both while it lasts',
@@ -124,7 +141,11 @@ export const targets = {
   'link beside a quorum': {
     needs: 'a check of progress of a log, and a node that its quorum can do without',
   },
-  'own message': { needs: 'a message that the Byzantine node sends while it lasts' },
+  'own message': {
+    needs: 'a message that the Byzantine node sends while it lasts, but not over TCP',
+    of: MAY_LIE,
+  },
+  'Byzantine node': { needs: 'a Byzantine node that is up', of: MAY_LIE },
 } as const satisfies Record<string, Target>;
 
 export type TargetName = keyof typeof targets;

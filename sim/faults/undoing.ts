@@ -8,6 +8,7 @@ import { LinkRule, sparesClients } from './effects/links.ts';
 import type { Fault, MessageFault } from './fault.ts';
 import { list, ms, verb } from './format.ts';
 import { linkKinds } from './kinds/links.ts';
+import { textOfEffect } from './in-vain.ts';
 import { familyOf, faultText } from './kinds/table.ts';
 import { endsRandomFaults } from './plan.ts';
 
@@ -21,7 +22,7 @@ export function latestFaultText(world: World, done: FaultAction): string | null 
   }
   // The stall of a failpoint outlasts a `heal`.
   const isIdle = kind === 'end' && what !== 'failpoint' && !lastUnhealed(world, what as string);
-  const text = isIdle ? null : faultText(done, length);
+  const text = isIdle ? null : textOfEffect(world, done);
   const prolonged = done['prolonged'] as readonly string[] | undefined;
   if (prolonged !== undefined) {
     const stay = `${list(prolonged)} ${verb(prolonged.length, 'stays', 'stay')}`;

@@ -87,14 +87,16 @@ test('rules that differ in one parameter are active together, and each ends alon
   const run = echoWorld({ everyMs: 0 });
   const { world } = run;
   runUntil(world, 7);
-  for (const [i, fault] of rules.entries())
+  const names = () => world.network.inForce.map(({ name }) => name);
+  const all: string[] = [];
+  for (const [i, fault] of rules.entries()) {
     inject(run, { ...fault, forUs: 1000 * (i + 1) } as Fault);
-  const names = () => world.network.inForce.map(({ name }) => name).toReversed();
-  const all = names();
+    all.push(...names().filter((name) => !all.includes(name)));
+  }
   expect(new Set(all).size).toBe(rules.length);
   for (const ended of rules.keys()) {
     runUntil(world, 8 + ended);
-    expect(names()).toEqual(all.slice(ended + 1));
+    expect(new Set(names())).toEqual(new Set(all.slice(ended + 1)));
   }
 });
 

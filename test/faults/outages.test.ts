@@ -19,10 +19,7 @@ test('a stall holds one link in one direction, and loses nothing', () => {
   runUntil(world, 200);
   world.perform(world.scheduleFault(world.now, { kind: 'stall', nodes: ['n1'], forUs: 900_000 }));
   runUntil(world, 1000);
-  const held: string[] = [];
-  world.schedule.each(({ at, from, actor }) => {
-    if (from >= 0 && at > 1_100_000) held.push(`${from} ${actor}`);
-  });
+  const held = world.network.held.map(({ from, to }) => `${from} ${to}`);
   expect([held.length > 1, new Set(held).size, world.counters.dropped]).toEqual([true, 1, 0]);
 });
 

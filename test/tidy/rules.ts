@@ -53,6 +53,7 @@ function checkExports(file: Source): Finding[] {
     'test/classes/voting/node.ts',
     'test/examples/consensus/node.ts',
     'test/examples/election/node.ts',
+    'test/faults/table/witnesses/class.ts',
     'test/helpers/tier-runner.ts',
     'test/released/3513c496/twice.mjs',
     'test/released/35beddcf/loaded.mjs',

@@ -23,7 +23,7 @@ export interface Packet {
   noteHit?(rule: string, isCopy: boolean): void;
 }
 
-/** A message that a rule blocks, and that `bounds.losses` does not let the network lose. */
+/** A message that a rule blocks, and that the rule or `bounds.losses` keeps from being lost. */
 export interface HeldMessage extends Pick<Packet, 'from' | 'to' | 'payload'> {
   readonly kind: EventKind;
   /** The event that sent it. */
@@ -47,6 +47,10 @@ export interface Rule {
   readonly dns?: { readonly nodes: readonly string[]; readonly to: string | null };
   /** Requests to some nodes get errors. */
   readonly errors?: ErrorSource;
+  /** What it drops waits until it lets that through, unless another rule drops it too. */
+  readonly holds?: boolean;
+  /** It adds copies, so it shapes a message before the rules that delay one. */
+  readonly addsCopies?: boolean;
   judge(packet: Packet): Verdict;
   /**
    * Edits the delays (microseconds, one per copy) of a message that no rule dropped, to delay or
@@ -121,7 +125,8 @@ export class Network {
 
   /** Newer rules take precedence. A rule of the same name is replaced. */
   add(rule: Rule): void {
-    this.rules = [rule, ...this.rules.filter(({ name }) => name !== rule.name)];
+    const all = [rule, ...this.rules.filter(({ name }) => name !== rule.name)];
+    this.rules = [...all.filter((one) => one.addsCopies), ...all.filter((one) => !one.addsCopies)];
   }
 
   /** Removes the rules whose name satisfies the predicate; returns their names. */
@@ -136,7 +141,7 @@ export class Network {
     return gone;
   }
 
-  /** The active rules, newest first. */
+  /** The active rules, newest first, but those that add copies before all others. */
   get inForce(): readonly Rule[] {
     return this.rules;
   }
@@ -150,15 +155,24 @@ export class Network {
     return this.rules.some((rule) => rule.name === name);
   }
 
+  holds(name: string): boolean {
+    return this.rules.some((rule) => rule.holds === true && rule.name === name);
+  }
+
   /** Fills `delays` with one delay per copy. Returns the rule that dropped the message, or null. */
   route(packet: Packet, actors: number, delays: number[]): string | null {
     // Faster than setting the length of an array that has one element.
     while (delays.length > 0) delays.pop();
     const rules = this.rules;
+    let holder: string | null = null;
     for (let i = 0; i < rules.length; i++) {
       const rule = rules[i] as Rule;
       const verdict = rule.judge(packet);
       if (verdict.kind === 'pass') continue;
+      if (rule.holds === true) {
+        holder ??= rule.name;
+        continue;
+      }
       packet.noteHit?.(rule.name, false);
       if (verdict.kind === 'drop') return rule.name;
       // It must not overtake the messages that an older rule holds.
@@ -169,6 +183,10 @@ export class Network {
     }
     const { lossPpm, duplicatePpm } = this.config;
     if (lossPpm > 0 && packet.draw(1_000_000) < lossPpm) return 'loss';
+    if (holder !== null) {
+      packet.noteHit?.(holder, false);
+      return holder;
+    }
     delays.push(packet.latency());
     if (duplicatePpm > 0 && packet.draw(1_000_000) < duplicatePpm) delays.push(packet.latency());
     return this.settle(packet, actors, delays);

@@ -36,7 +36,8 @@ export class Transport {
     const rule = world.network.isPlain
       ? this.pass(kind, from, to, payload)
       : this.route(kind, from, to, payload);
-    const isLost = rule !== null && this.lose({ kind, from, to, payload, cause: world.eventIndex });
+    const isLost =
+      rule !== null && this.lose({ kind, from, to, payload, cause: world.eventIndex }, rule);
     const dropped = isLost ? rule : null;
     world.observer?.onSend?.({ from, to, payload, dropped });
   }
@@ -48,10 +49,10 @@ export class Transport {
     if (network.held.length > 0) network.held = network.held.filter((one) => !this.depart(one));
   }
 
-  /** Returns false if the bounds allow no further loss. The message is then late instead. */
-  private lose(message: HeldMessage): boolean {
+  /** Returns false if the message is late instead: the rule or the bounds allow no loss. */
+  private lose(message: HeldMessage, rule: string): boolean {
     const { world } = this;
-    if (leftOf(world, 'losses') > 0) {
+    if (!world.network.holds(rule) && leftOf(world, 'losses') > 0) {
       world.counters.dropped++;
       return spend(world, 'losses');
     }

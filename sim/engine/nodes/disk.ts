@@ -248,12 +248,13 @@ export class Disk {
     return copy;
   }
 
-  /** Returns whether a write is left half done. A protocol's `own` result defines what that is. */
+  /** Returns whether a write is left half done. `own` is what the protocol's `tear` has left. */
   private tear(choose: (bound: number) => number, own: object | undefined): boolean {
     const before = this.durable;
+    const written = this.writes.at(own === undefined ? -1 : 0)?.fields ?? null;
     this.durable = own ?? this.torn(choose);
-    const isWhole = own === undefined && !differ(this.durable, this.writes.at(-1)?.fields ?? null);
-    return !isWhole && differ(before, this.durable);
+    // A protocol that returns the write itself says that this is all that can happen to it.
+    return differ(before, this.durable) && (own === written || differ(written, this.durable));
   }
 
   private torn(choose: (bound: number) => number): object | null {

@@ -28,13 +28,18 @@ export class LinkRule implements Rule {
   /** Whether it acts on the link. */
   readonly touches: (from: number, to: number) => boolean;
   readonly fault: MessageFault;
+  readonly addsCopies: boolean;
   private readonly world: { readonly spread: number; medianUs(from: number, to: number): number };
 
   constructor(world: World, fault: MessageFault) {
     const { network } = world;
     this.name = linkRuleName(fault);
     this.fault = fault;
-    this.touches = linksOf(world, fault);
+    const isCurrent = world.config.hasEarlierFaults !== true;
+    this.addsCopies = isCurrent && (fault.kind === 'duplicate' || fault.kind === 'replay-old');
+    // On a `fifo` link, an old copy could only hold up the later messages.
+    const isRuledOut = isCurrent && fault.kind === 'replay-old' && network.config.fifo;
+    this.touches = isRuledOut ? () => false : linksOf(world, fault);
     this.world = {
       spread: network.config.spread,
       medianUs: (from, to) => network.medianUs(from, to),

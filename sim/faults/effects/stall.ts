@@ -14,6 +14,8 @@ interface Stall {
   readonly isOfKernel: (message: AnyMessage, from: number) => boolean;
   /** Null if only a heal ends it. */
   readonly untilUs: number | null;
+  /** False up to 0.13.0: a datagram was lost, or arrived at `untilUs` whatever else happened. */
+  readonly holds: boolean;
 }
 
 /**
@@ -31,6 +33,10 @@ export class StallRule implements Rule {
     [this.name, this.touches, this.stall, this.held] = [stall.name, stall.touches, stall, held];
   }
 
+  get holds(): boolean {
+    return this.stall.holds;
+  }
+
   judge(packet: Packet): Verdict {
     const { from, to, now } = packet;
     if (!this.touches(from, to)) return pass;
@@ -40,8 +46,8 @@ export class StallRule implements Rule {
     if (this.held === null && !this.stall.isOfKernel(message, from)) this.held = way;
     if (this.held !== way) return pass;
     const { untilUs } = this.stall;
-    // The engine keeps the parts of a connection until no rule drops them.
-    if (stream !== undefined || untilUs === null) return drop;
+    // The engine keeps what is held until no rule drops it.
+    if (this.holds || stream !== undefined || untilUs === null) return drop;
     return { kind: 'deliver', afterUs: [Math.max(0, untilUs - now) + packet.latency()] };
   }
 
@@ -78,7 +84,8 @@ export function performStall(world: World, fault: StallFault): Performed {
     (message.stream.reset === true ||
       protocol.kernel?.retransmission(message, options, nodeIds[from] as string).isProbe === true);
   const untilUs = forUs === undefined ? null : world.now + forUs;
-  network.add(new StallRule({ name, touches, isOfKernel, untilUs }, active?.held));
+  const holds = world.config.hasEarlierFaults !== true;
+  network.add(new StallRule({ name, touches, isOfKernel, untilUs, holds }, active?.held));
   return { done, undo: { kind: 'end', what: 'stall', fault: done } };
 }
 

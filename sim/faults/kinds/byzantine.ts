@@ -146,7 +146,7 @@ export const byzantineKinds = {
     title: 'Byzantine nodes restart immediately with empty disks',
     ends: null,
     family: 'liars',
-    appliesTo: 'node',
+    appliesTo: 'Byzantine node',
     form: form(
       nodeRefs.describe('These Byzantine nodes restart immediately with empty disks.'),
       'nodes',
@@ -161,7 +161,7 @@ export const byzantineKinds = {
     title: 'a Byzantine node switches to its twin, a second instance with the same identity',
     ends: null,
     family: 'liars',
-    appliesTo: 'node',
+    appliesTo: 'Byzantine node',
     form: form(
       nodeRefs.describe('These Byzantine nodes switch to their twin instance.'),
       'nodes',

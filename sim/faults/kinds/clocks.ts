@@ -63,8 +63,9 @@ export const clockKinds = {
     title: 'clocks run fast or slow',
     ends: 'they run at the normal rate and keep their offset',
     family: 'clocks',
-    appliesTo: 'clock',
-    awaits: ({ nodes, ppm }) => (ppm === 0 ? [] : atNodes('wrong-rate', nodes)),
+    appliesTo: 'clock rate',
+    awaits: ({ nodes, ppm }) =>
+      ppm === 0 ? [] : [...atNodes('wrong-rate', nodes), ...atNodes('wrong-time', nodes)],
     form: form(
       z
         .strictObject({

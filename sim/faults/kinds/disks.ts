@@ -18,6 +18,8 @@ const PROBLEMS = {
   failing: { appliesTo: 'write', effect: 'failing' },
 } as const;
 
+export const diskProblems = Object.keys(PROBLEMS) as DiskFault['problem'][];
+
 export const diskKinds = {
   disk: {
     title: 'disks fake fsync, tear or lose writes, corrupt an entry, slow down, fill up or fail',
@@ -33,15 +35,7 @@ export const diskKinds = {
         .strictObject({
           nodes: nodeRefs,
           problem: z
-            .enum([
-              'lying-fsync',
-              'torn-write',
-              'lose-unsynced',
-              'corrupt-entry',
-              'slow',
-              'full',
-              'failing',
-            ])
+            .enum(diskProblems)
             .describe(
               'lying-fsync: fsync succeeds, but a crash loses the data; torn-write: the next ' +
                 'crash leaves the last unsynced write half done; lose-unsynced: crash now, with ' +

@@ -91,7 +91,7 @@ export const stepKinds = {
     title: 'one timer runs out early',
     ends: null,
     family: 'clocks',
-    appliesTo: 'node',
+    appliesTo: 'timer',
     form: null,
     write: ({ node, timer }) => `expire ${node} ${timer}`,
     perform: performExpire,

@@ -73,14 +73,20 @@ function withClients(world: WorldConfig, config: MaelstromConfig): WorldConfig {
 const CLIENT_LATENCY_US = 50;
 const shapes = { constant: 'fixed', uniform: 'uniform', exponential: 'exponential' } as const;
 
-function networkOf({ network, nodes, clients }: WorldConfig, config: MaelstromConfig) {
+function networkOf(world: WorldConfig, config: MaelstromConfig) {
+  const { network, nodes, clients, hasEarlierFaults } = world;
   const shape = shapes[config.latency_dist];
   const medianUs = Math.round(latencyUs(config) * (shape === 'exponential' ? Math.LN2 : 1));
-  const regions = Array.from({ length: nodes + (clients?.count ?? 0) }, (_, i) => +(i >= nodes));
-  const regionLatencyUs = [
-    [medianUs, CLIENT_LATENCY_US],
-    [CLIENT_LATENCY_US, CLIENT_LATENCY_US],
-  ];
+  // The nodes keep their regions, which faults can name. The clients get one more.
+  const stated = hasEarlierFaults ? [] : (network.regions?.slice(0, nodes) ?? []);
+  const ofClients = Math.max(0, ...stated) + 1;
+  const regions = Array.from({ length: nodes + (clients?.count ?? 0) }, (_, i) =>
+    i < nodes ? (stated[i] ?? 0) : ofClients,
+  );
+  const all = Array.from({ length: ofClients + 1 }, (_, region) => region);
+  const regionLatencyUs = all.map((from) =>
+    all.map((to) => (from === ofClients || to === ofClients ? CLIENT_LATENCY_US : medianUs)),
+  );
   const own = { latencyUs: medianUs, shape, spread: 1000, regions, regionLatencyUs };
   return { ...network, ...own } satisfies NetworkConfig;
 }

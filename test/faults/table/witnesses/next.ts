@@ -1,0 +1,4 @@
+/** Its later version, for `upgrade`. */
+import { main } from './node.ts';
+
+main(1);
