@@ -16,6 +16,8 @@ interface Hashes {
   readonly highs: (number | undefined)[];
   /** The same under every renaming, because other nodes are anonymous in it. */
   readonly invariant: number;
+  /** See `sharingIn`. */
+  readonly sharing: number;
 }
 
 export interface NodePart extends Hashes {
@@ -66,22 +68,23 @@ export class Parts {
 
   /** The part for a node as it is now. The runtime must not change any more. */
   node(runtime: NodeRuntime): NodePart {
-    const low = this.ofNode(runtime, 0, 0);
-    const high = this.ofNode(runtime, 0, 1);
+    const bare = { runtime, sharing: this.mayShare ? sharingIn(runtime.state) : 0 };
+    const low = this.ofNode(bare, 0, 0);
+    const high = this.ofNode(bare, 0, 1);
     const key = keyOf(high, low);
     let part = this.nodeKeys.get(key);
     if (part === undefined) {
       const { index } = runtime;
       const invariant = this.symmetric ? this.invariantOfNode(runtime) : 0;
       const id = this.nodeKeys.size;
-      part = { id, index, runtime, lows: [low], highs: [high], invariant };
+      part = { id, index, ...bare, lows: [low], highs: [high], invariant };
       this.nodeKeys.set(key, part);
     }
     return part;
   }
 
   message(kind: EventKind, to: number, from: number, payload: Payload): MessagePart {
-    const bare = { kind, to, from, payload };
+    const bare = { kind, to, from, payload, sharing: this.mayShare ? sharingIn(payload) : 0 };
     const low = this.ofMessage(bare, 0, 0);
     const high = this.ofMessage(bare, 0, 1);
     const key = keyOf(high, low);
@@ -97,11 +100,11 @@ export class Parts {
   }
 
   nodeLow(part: NodePart, renaming: number): number {
-    return (part.lows[renaming] ??= this.ofNode(part.runtime, renaming, 0));
+    return (part.lows[renaming] ??= this.ofNode(part, renaming, 0));
   }
 
   nodeHigh(part: NodePart, renaming: number): number {
-    return (part.highs[renaming] ??= this.ofNode(part.runtime, renaming, 1));
+    return (part.highs[renaming] ??= this.ofNode(part, renaming, 1));
   }
 
   messageLow(part: MessagePart, renaming: number): number {
@@ -117,10 +120,13 @@ export class Parts {
     return this.symmetric ? (this.renamings.all[renaming]?.[node] ?? node) : node;
   }
 
-  private ofNode(runtime: NodeRuntime, renaming: number, lane: Lane): number {
+  private ofNode(
+    { runtime, sharing }: Pick<NodePart, 'runtime' | 'sharing'>,
+    renaming: number,
+    lane: Lane,
+  ): number {
     const names = this.namesBy[renaming] as Names;
     const seed = mix(SEEDS[lane], this.place(runtime.index, renaming));
-    const sharing = this.sharingIn(runtime.state);
     return finish(
       this.contentOfNode(seed ^ sharing, runtime, names, lane, (node) =>
         this.place(node, renaming),
@@ -175,17 +181,13 @@ export class Parts {
   }
 
   private ofMessage(
-    { kind, to, from, payload }: Pick<MessagePart, 'kind' | 'to' | 'from' | 'payload'>,
+    { kind, to, from, payload, sharing }: Omit<MessagePart, 'id' | 'lows' | 'highs' | 'invariant'>,
     renaming: number,
     lane: Lane,
   ): number {
     const names = this.namesBy[renaming] as Names;
     const h = mix(mix(SEEDS[lane], this.place(to, renaming)), this.place(from, renaming));
-    return finish(this.hash.of(mix(h, kind) ^ this.sharingIn(payload), payload, names, lane));
-  }
-
-  private sharingIn(value: unknown): number {
-    return this.mayShare ? sharingIn(value) : 0;
+    return finish(this.hash.of(mix(h, kind) ^ sharing, payload, names, lane));
   }
 
   private invariantOfMessage({
