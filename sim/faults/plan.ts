@@ -4,7 +4,7 @@ import { behaviourNames, type Fault, type TimelineEntry } from './fault.ts';
 import { limitedFault, limitsOf } from './limits.ts';
 import { Timeline } from './timeline.ts';
 import type { Lasting, PlanPart } from './kinds/row.ts';
-import { kindsWith, rowOf } from './kinds/table.ts';
+import { familyOf, kindsWith, rowOf } from './kinds/table.ts';
 
 /** A fault that may begin in any second. */
 export interface PlannedFault extends Lasting {
@@ -29,7 +29,7 @@ const endsOfPlans = new WeakSet<FaultAction>();
  */
 export function drawPlan(world: World, config: PlanConfig): TimelineEntry[] {
   const { healAtUs } = config;
-  const { driftBoundPpm = null } = limitsOf(world.config, false);
+  const { driftBoundPpm = null, hasEarlierFaults } = limitsOf(world.config, false);
   // A protocol that depends on clocks need not survive a jump, nor the correction of a drift.
   const hasJumps = driftBoundPpm === null;
   const faults = config.faults
@@ -38,12 +38,20 @@ export function drawPlan(world: World, config: PlanConfig): TimelineEntry[] {
   const drawn: { readonly us: number; readonly entry: TimelineEntry }[] = [];
   for (const { fault, perSecondPpm, leastUs, mostUs } of faults) {
     const stream = hashPlain(world.draws.streams.faults, fault);
+    // A repeat ends with the fault that is in force, so that seeds keep their runs.
+    const joins = ['messages', 'liars'].includes(familyOf(fault.kind) ?? '') && !hasEarlierFaults;
+    let inForceUntil = -1;
     for (let second = 0; second < healAtUs; second += SECOND) {
       const draw = (bound: number) => world.draws.draw(stream, second, bound);
       if (draw(1_000_000) >= perSecondPpm) continue;
       const us = second + draw(SECOND);
       if (us >= healAtUs) continue;
-      const lasts = Math.min(leastUs + draw(mostUs - leastUs + 1), healAtUs - us);
+      const isRepeat = joins && us <= inForceUntil;
+      const lasts = Math.min(
+        leastUs + draw(mostUs - leastUs + 1),
+        (isRepeat ? inForceUntil : healAtUs) - us,
+      );
+      if (!isRepeat) inForceUntil = us + lasts;
       const trigger = { type: 'at', us } as const;
       drawn.push({ us, entry: mostUs > 0 ? { trigger, fault, forUs: lasts } : { trigger, fault } });
     }

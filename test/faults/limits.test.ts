@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { World } from '../../sim/engine/index.ts';
 import { latestFaultText } from '../../sim/faults/index.ts';
+import { simpler } from '../../sim/pipeline/shrink/simpler-timelines.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { runText } from '../helpers/scenario-run.ts';
 import { slow } from '../helpers/slow.ts';
@@ -92,6 +93,16 @@ slow.each(['timelines', 'aimed'])('%s keeps `clock` within 5 s', async (strategy
   expect(await found(5020)).toBeNull();
   expect(await found(4000)).toBe('nodes/close');
   expect(await found(5020, { earlier_faults: true })).toBe('nodes/close');
+});
+
+test('a shrink moves no two jumps onto each other beyond that bound', () => {
+  const fault = { kind: 'clock-step', nodes: ['n1'], byUs: 4_000_000 } as const;
+  const faults = [0, 900_000].map((atUs) => ({ atUs, forUs: 500_000, fault }));
+  const starts = [...simpler(faults, [], [])].flatMap(([first, second]) =>
+    first && second ? [second.atUs - first.atUs - (first.forUs ?? 0)] : [],
+  );
+  expect(starts.length).toBeGreaterThan(0);
+  expect(Math.min(...starts)).toBeGreaterThan(0);
 });
 
 slow.each(['timelines', 'aimed', 'paced'])('%s keeps to driftBoundPpm', async (strategy) => {

@@ -1,5 +1,11 @@
 /** The candidates of a timeline shrink: fewer, earlier and shorter faults. */
-import { permits, type Fault, type FaultModel, type TimedFault } from '../../faults/index.ts';
+import {
+  permits,
+  withinLimits,
+  type Fault,
+  type FaultModel,
+  type TimedFault,
+} from '../../faults/index.ts';
 import { fewer } from '../../search/shrink/index.ts';
 
 /** An event other than a fault. */
@@ -34,7 +40,21 @@ export function* simpler(
   faults: Faults,
   moments: readonly Moment[],
   calm: readonly Moment[],
-  { onlyRemoves = false, model = {}, drawn }: Options = {},
+  options: Options = {},
+): Generator<Faults> {
+  // Jumps of a clock that are moved onto each other could leave the bound of their kind.
+  const isWithin = (some: Faults): boolean => withinLimits(some).length === some.length;
+  const mustStayWithin = isWithin(faults);
+  for (const candidate of candidatesFor(faults, moments, calm, options)) {
+    if (!mustStayWithin || isWithin(candidate)) yield candidate;
+  }
+}
+
+function* candidatesFor(
+  faults: Faults,
+  moments: readonly Moment[],
+  calm: readonly Moment[],
+  { onlyRemoves = false, model = {}, drawn }: Options,
 ): Generator<Faults> {
   const byTime = groupsOf(faults);
   for (const groups of fewer(byTime)) yield groups.flat();
