@@ -22,7 +22,7 @@ export type WhyUndecided =
   | `no-${'quiet-phase' | 'end' | 'quorum' | 'final-reads' | 'answer'}`
   | ('checker-gave-up' | 'event-limit' | 'known-failure');
 
-export type WhyDropped =
+type WhyDropped =
   /** The run had left its `bounds`. */
   | 'beyond-bounds'
   /** A lie had lacked a required field. */

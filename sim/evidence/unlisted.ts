@@ -23,23 +23,18 @@ export function unlistedGaps(scenario: Scenario, unlisted: readonly Unlisted[]):
   const { invariants: named = [], skip = [] } = scenario;
   const needed = unlisted.filter((one) => !one.isOnDemand).map(({ id }) => id);
   const optional = unlisted.filter((one) => one.isOnDemand).map(({ id }) => id);
-  const lines = [
-    ...(needed.length === 0 ? [] : [lineOf('invariants', [...named, ...needed])]),
-    ...(optional.length === 0 ? [] : [lineOf('skip', [...skip, ...optional])]),
-  ];
-  const moves = [
-    ...(needed.length === 0 ? [] : ['move to `skip` what you do not want checked']),
-    ...(optional.length === 0 ? [] : ['move to `invariants` what your code reports enough for']),
-  ];
+  const toName = needed.length === 0 ? [] : [lineOf('invariants', [...named, ...needed])];
+  const toSkip = optional.length === 0 ? [] : [lineOf('skip', [...skip, ...optional])];
   const count = unlisted.length === 1 ? '1 of them is' : `${unlisted.length} of them are`;
   const message = [
-    `the list \`invariants\` replaces the defaults, so ${count} not checked; write`,
-    ...lines.map((line) => `    ${line}`),
-    `  and ${moves.join(', or ')}`,
-  ].join('\n');
-  return [
-    described('defaults-unchecked', message, { invariants: [...needed, ...optional], lines }),
-  ];
+    `the list \`invariants\` replaces the defaults, so ${count} not checked`,
+    ...toName.map((line) => `write the whole list, or \`skip\` what you do not want: ${line}`),
+    ...toSkip.map(
+      (line) => `some need optional reports; name them if your code makes those, or write ${line}`,
+    ),
+  ].join('\n    ');
+  const data = { invariants: [...needed, ...optional], lines: [...toName, ...toSkip] };
+  return [described('defaults-unchecked', message, data)];
 }
 
 /** A scenario of a built-in protocol often lists only what it sets out to show. */

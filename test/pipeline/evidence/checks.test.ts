@@ -11,7 +11,7 @@ import type { Playing, Repeater, Run } from '../../../sim/search/strategies/play
 import { classProject } from '../../classes/project.ts';
 import { temporaryFolder } from '../../cli/harness.ts';
 import { slow } from '../../helpers/slow.ts';
-import { RAFT, schism, verdictOf, type Example } from '../../reasons/example.ts';
+import { APP, RAFT, run, schism, verdictOf, type Example } from '../../reasons/example.ts';
 import { causalStore, listing, slipping } from '../../reasons/examples/checks.ts';
 import { ALONE, own } from '../../reasons/examples/modules.ts';
 import { tickets } from '../table/sources.ts';
@@ -96,6 +96,20 @@ slow.each([
   [0, '0.14.0', 'passed'],
 ])('a causal store with %d deletes under strict %s: %s', async (deletes, strict, expected) => {
   expect(await cell(causalStore(deletes, { strict }))).toBe(expected);
+});
+
+slow('a history of programs that `causal` cannot decide is told with its reason', async () => {
+  const app = `const { operation } = require('schism/observe');
+    (async () => {
+      for (const value of [1, 1]) await operation({ type: 'write', key: 'x', value }, () => null);
+      await operation({ type: 'read', key: 'x' }, () => 1);
+    })();`;
+  const example = run({ ...APP, consistency_requirement: 'causal' }, { 'app.cjs': app });
+  const gap = gapsOf(await verdictOf(example, root)).find(({ code }) => code === 'checker-gave-up');
+  expect(gap?.data).toMatchObject({
+    invariant: 'programs/causal',
+    why: expect.stringContaining('written twice'),
+  });
 });
 
 slow('the lines of the remedy close the gap of a list', async () => {

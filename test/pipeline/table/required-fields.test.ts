@@ -2,6 +2,7 @@
 import { copyFileSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect } from 'vitest';
+import { RAFT_EARLY_WARNINGS } from '../../../sim/load/registry/index.ts';
 import { temporaryFolder } from '../../cli/harness.ts';
 import { slow } from '../../helpers/slow.ts';
 import { brief, verdictIn } from '../evidence/verdict-of.ts';
@@ -66,6 +67,7 @@ const naming = (id: string): object => ({
   cluster_config: { nodes: 3 },
   duration: '2s',
   invariants: [...FIGURE_3, id],
+  skip: RAFT_EARLY_WARNINGS.filter((other) => other !== id),
 });
 
 slow.each([
