@@ -212,6 +212,8 @@ export interface WorldConfig {
   readonly pausable?: readonly boolean[];
   /** Faults act as they did up to 0.13.0; see `earlier_faults` of a scenario. */
   readonly hasEarlierFaults?: true;
+  /** Maelstrom's services. Drawn faults spare their links, and so do link faults by default. */
+  readonly services?: readonly string[];
   /** A heal leaves destroyed machines down. Default: it puts empty ones in their place. */
   readonly replacesNoMachine?: true;
   /** For programs: the nodes that do this node's work, itself included. Default: a quorum does. */

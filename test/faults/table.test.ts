@@ -8,6 +8,7 @@ import {
   targetOf,
   typicalFaultOf,
 } from '../../sim/faults/index.ts';
+import { outcomesOfFaults, performFault } from '../../sim/faults/index.ts';
 import { faultOf } from '../../sim/scenario/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 import { amount, isSoak } from '../helpers/amount.ts';
@@ -21,6 +22,13 @@ import { Lab } from './table/play.ts';
 import { casesOf, mayOverlap, pairsOf, stepRows } from './table/timelines.ts';
 import { wrongEffects, wrongEndings, wrongOverlap, wrongPair } from './table/timelines.ts';
 import { wrongStep } from './table/timelines.ts';
+
+/** A rule of the network, which has one of these functions. */
+interface LinkTest {
+  readonly name: string;
+  readonly severs?: (from: number, to: number) => boolean;
+  readonly touches?: (from: number, to: number) => boolean;
+}
 
 const folder = temporaryFolder();
 const names = Object.keys(columns) as ColumnName[];
@@ -110,6 +118,25 @@ test('the drift of a model keeps to the bound that a protocol states', async () 
   const noticed = lab.search(keys, 2500, ENOUGH_RUNS)?.runs.flatMap((run) => run.noticed) ?? [];
   const rates = noticed.filter(({ symptom }) => symptom === 'wrong-rate');
   expect(Math.max(...rates.map(({ size = 0 }) => Math.abs(size)))).toBeCloseTo(0.02, 3);
+});
+
+slow("maelstrom: the faults of a model spare the services' links", async () => {
+  const lab = await labOf('maelstrom');
+  const faults = ['partition', 'one-way', 'loss', 'stall'];
+  const worlds =
+    lab.search({ faults }, 2500, 2 * ENOUGH_RUNS)?.runs.map(({ world }) => world) ?? [];
+  const rules: LinkTest[] = worlds.flatMap((world) =>
+    outcomesOfFaults(world).flatMap(({ action }) => {
+      const copy = world.fork();
+      if (action.kind !== 'end') performFault(copy, action);
+      return copy.network.inForce;
+    }),
+  );
+  const service = worlds[0]?.actorIndex.get('lin-kv') as number;
+  const hitsService = ({ severs, touches = severs }: LinkTest): boolean =>
+    [0, 1, 2, 3].some((node) => touches?.(node, service) || touches?.(service, node));
+  expect(rules.length).toBeGreaterThan(ENOUGH_RUNS);
+  expect(rules.filter(hitsService).map(({ name }) => name)).toEqual([]);
 });
 
 // The manual's table is made from `appliesTo`, so this holds it to the cells.

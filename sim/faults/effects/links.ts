@@ -130,7 +130,9 @@ export function sparesClients(world: World, { between, from, to, clients }: Link
 /** Selects the links of a fault. It has those of a client only by name, or with `clients`. */
 function linksOf(world: World, links: Links): (from: number, to: number) => boolean {
   const isNode = (actor: number): boolean => actor < world.nodes.length;
-  const isAny = (actor: number): boolean => links.clients === true || isNode(actor);
+  const services = resolve(world, world.config.services ?? []);
+  const isAny = (actor: number): boolean =>
+    isNode(actor) ? !services.includes(actor) : links.clients === true;
   const among = (refs: readonly string[] | undefined): ((actor: number) => boolean) => {
     if (refs === undefined) return isAny;
     const named = new Uint8Array(world.actors);

@@ -75,8 +75,13 @@ export function performStall(world: World, fault: StallFault): Performed {
     return { done: skipped, undo: null };
   }
   const { forUs } = fault as { readonly forUs?: number };
+  const spared = resolveNodes(world, world.config.services ?? []).filter(
+    (one) => !named.includes(one),
+  );
   const touches = (from: number, to: number) =>
     from !== to &&
+    !spared.includes(from) &&
+    !spared.includes(to) &&
     Math.max(from, to) < nodeIds.length &&
     Number(named.includes(from)) + Number(named.includes(to)) >= Math.min(2, named.length);
   const isOfKernel = (message: AnyMessage, from: number) =>

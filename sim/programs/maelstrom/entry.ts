@@ -66,7 +66,8 @@ function withClients(world: WorldConfig, config: MaelstromConfig): WorldConfig {
     workload: loadOf(config, count, world.seed),
     history: world.clients?.history ?? new Recorder(),
   };
-  return { ...world, clients, network: networkOf(world, config) };
+  const services = world.hasEarlierFaults ? [] : maelstromServices;
+  return { ...world, clients, services, network: networkOf(world, config) };
 }
 
 /** As in Maelstrom, --latency is between nodes, and clients are next to them. */

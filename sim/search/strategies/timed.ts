@@ -224,7 +224,7 @@ function settingOf(context: SearchContext): Setting {
     id === OPERATIONS_END && expected.includes(id) && lengths.durationUs > LEAST_HANG_US;
   const setting: Setting = {
     model: scope.faults ?? asynchronousModel(world),
-    nodes: nodeIds,
+    nodes: nodeIds.filter((id) => !config.services?.includes(id)),
     topology: scope.topology,
     // Without a model, the untimed strategies lose and delay the messages of clients.
     limits: limitsOf(config, clients.length > 0 && scope.faults !== undefined),
