@@ -4,7 +4,7 @@
  */
 import { clone, isForkable } from './clone.ts';
 import { mix } from './hash.ts';
-import { isRecord } from './plain.ts';
+import { DEEPEST, isObject, isRecord } from './plain.ts';
 import type { AnyProtocol } from './protocol.ts';
 
 export type Copy = <T>(value: T) => T;
@@ -24,6 +24,40 @@ export function stateCopyOf(protocol: AnyProtocol): Copy {
 /** What a node or the network gets of a message, a request, a reply or the options. */
 export function acrossBorder<T>(config: { readonly copiesMessages?: boolean }, value: T): T {
   return config.copiesMessages === true ? cloneGraph(value) : value;
+}
+
+/**
+ * Copies the messages that one step sends. An object that is sent again unchanged keeps its copy,
+ * because Byzantine nodes recognize a broadcast by that.
+ */
+export class SentCopies {
+  private original: object | null = null;
+  private copy: object | null = null;
+
+  beginStep(): void {
+    this.original = null;
+  }
+
+  of<Message extends object>(message: Message): Message {
+    if (message !== this.original || !isUnchanged(message, this.copy, 0)) {
+      this.original = message;
+      this.copy = cloneGraph(message);
+    }
+    return this.copy as Message;
+  }
+}
+
+/** A value that contains itself counts as changed. */
+function isUnchanged(value: unknown, copy: unknown, depth: number): boolean {
+  if (Object.is(value, copy)) return true;
+  if (!isObject(value) || !isObject(copy) || depth > DEEPEST) return false;
+  if (isForkable(value)) return isForkable(copy) && value.version === copy.version;
+  if (Array.isArray(value) !== Array.isArray(copy)) return false;
+  const [fields, copied] = [Object.keys(value), Object.keys(copy)];
+  return (
+    fields.length === copied.length &&
+    fields.every((name, i) => name === copied[i] && isUnchanged(value[name], copy[name], depth + 1))
+  );
 }
 
 /**

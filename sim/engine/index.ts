@@ -8,7 +8,7 @@ export { enabled, mayHappen, waitsFor } from './choices/may-happen.ts';
 export { timed, valueOf } from './choices/strategy.ts';
 export type { DrawKey, Enabled, Outcome, RunInfo, Strategy } from './choices/strategy.ts';
 export { clone, deepFreeze, isForkable, merged, pick } from './clone.ts';
-export { acrossBorder, isOfUser, sharingIn, stateCopyOf, type Copy } from './copies.ts';
+export { acrossBorder, isOfUser, SentCopies, sharingIn, stateCopyOf, type Copy } from './copies.ts';
 export { noteUnchecked, uncheckedOf } from './unchecked.ts';
 export { admitRequest, formerMessages } from './nodes/dispatch.ts';
 export { erase } from './erase.ts';

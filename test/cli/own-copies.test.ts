@@ -1,6 +1,6 @@
 /** A user's protocol runs alike in a run and in each kind of search. */
 import { describe, expect, test } from 'vitest';
-import { acrossBorder, sharingIn } from '../../sim/engine/index.ts';
+import { acrossBorder, SentCopies, sharingIn } from '../../sim/engine/index.ts';
 import { classProject } from '../classes/project.ts';
 import { slow } from '../helpers/slow.ts';
 
@@ -137,6 +137,15 @@ describe('a copy at the border', () => {
   test('keeps what is frozen or not plain data', () => {
     const kept = [new Map(), new Date(0), new Uint8Array(1), () => 1, Object.freeze({})];
     expect(copied(kept).every((value, i) => value === kept[i])).toBe(true);
+  });
+
+  test('is one object for a broadcast, unless the message changes meanwhile', () => {
+    const sent = new SentCopies();
+    const message = { list: [1] };
+    const first = sent.of(message);
+    expect(sent.of(message)).toBe(first);
+    message.list.push(2);
+    expect([first, sent.of(message)]).toEqual([{ list: [1] }, { list: [1, 2] }]);
   });
 
   test('gives a table without a prototype none', () => {

@@ -5,7 +5,7 @@ import { ensure } from '../simulator-bug.ts';
 import { goesOnAfter } from '../check-invariants.ts';
 import type { Finding } from '../monitor.ts';
 import { clone, pick } from '../clone.ts';
-import { acrossBorder } from '../copies.ts';
+import { acrossBorder, SentCopies } from '../copies.ts';
 import { copierOf, type Copier } from './copier.ts';
 import type { Disk, WithPageCache } from './disk.ts';
 import { EventKind, LONGEST_US, type Answer, type PendingEvent } from '../event.ts';
@@ -46,10 +46,13 @@ export class NodeActions implements Effects<AnyMessage, string> {
   /** The fields of writes made during start(). Filled in once start() has returned the state. */
   private first: object = {};
   private copier: Copier | null = null;
+  /** Null if nodes share their messages. */
+  private readonly sent: SentCopies | null;
   nextPartInMs = Infinity;
 
   constructor(world: World) {
     this.world = world;
+    this.sent = world.config.copiesMessages === true ? new SentCopies() : null;
   }
 
   get self(): NodeId {
@@ -72,6 +75,7 @@ export class NodeActions implements Effects<AnyMessage, string> {
   of(node: NodeRuntime): this {
     this.node = node;
     this.exits = false;
+    this.sent?.beginStep();
     return this;
   }
 
@@ -264,7 +268,7 @@ export class NodeActions implements Effects<AnyMessage, string> {
       throw new Error(`there is no node ${to}; the nodes are n1 to n${this.nodes.length}`);
     }
     this.node.sentAt = this.world.eventIndex;
-    this.emit(EventKind.message, index, acrossBorder(this.world.config, message));
+    this.emit(EventKind.message, index, this.sent?.of(message) ?? message);
   }
 
   respond(request: RequestId, given: Response): void {

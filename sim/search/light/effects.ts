@@ -4,7 +4,7 @@
  * repeat the plan of a protocol that draws or reads its clock.
  */
 import { acrossBorder, clone, Disk, EventKind, mix, pick } from '../../engine/index.ts';
-import { signAs, valueOf } from '../../engine/index.ts';
+import { SentCopies, signAs, valueOf } from '../../engine/index.ts';
 import type { AnyMessage, Clock, Draws, Effects, Network, Packet } from '../../engine/index.ts';
 import type { NodeRuntime, Plain, Signature, Write, WriteToken } from '../../engine/index.ts';
 import type { Outgoing, RequestId, Response } from '../../engine/index.ts';
@@ -37,6 +37,8 @@ export class LightEffects implements Effects<AnyMessage, string> {
   private readonly quickDisk: Disk | null;
   private readonly world: Host;
   private readonly link: Link;
+  /** Null if nodes share their messages. */
+  private readonly sent: SentCopies | null;
   private node: LightNode;
   /** The engine does not run a Byzantine node's steps, so they must leave its draws alone. */
   private isLiar = false;
@@ -49,6 +51,7 @@ export class LightEffects implements Effects<AnyMessage, string> {
     this.world = world;
     this.nodes = nodeIds;
     this.node = node;
+    this.sent = config.copiesMessages === true ? new SentCopies() : null;
     this.link = new Link(world);
     this.quickDisk = config.disk.syncUs > 0 ? new Disk() : null;
   }
@@ -57,6 +60,7 @@ export class LightEffects implements Effects<AnyMessage, string> {
   of(node: LightNode): this {
     this.node = node;
     this.self = node.id;
+    this.sent?.beginStep();
     this.isLiar = this.world.isByzantine(node.index);
     return this;
   }
@@ -109,7 +113,7 @@ export class LightEffects implements Effects<AnyMessage, string> {
 
   send(receiver: string, given: AnyMessage): void {
     const { world, node } = this;
-    const message = acrossBorder(world.origin.world.config, given);
+    const message = this.sent?.of(given) ?? given;
     const to = this.nodes.indexOf(receiver);
     if (to < 0) throw new Error(`there is no node ${receiver}`);
     node.sentAt = world.eventIndex;
