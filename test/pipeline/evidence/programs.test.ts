@@ -23,7 +23,7 @@ const call = (input: object, output: unknown) => [
 const write = call({ type: 'write', key: 'x', value: 1 }, null);
 const read = (value: unknown) => call({ type: 'read', key: 'x' }, value);
 const leader = JSON.stringify({ role: 'leader', term: 1, commitIndex: 0, log: [] });
-const pauseAt = (at: string) => ({ faults: [{ at, pause: 'app-1', for: '100ms' }] });
+const pauseAt = (at: string) => ({ faults: [{ at, pause: 'app-1', for: '1s' }] });
 
 slow.each([
   ['passed', ['schism: is fine'], { strict: true }],
