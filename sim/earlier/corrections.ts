@@ -1,6 +1,7 @@
 /** The rows about built-in protocols: their corrected bugs, and their added checks. */
 import { chosenIds, classKind, factsOf, faultModelOf, setting } from '../scenario/index.ts';
 import type { Correction } from '../scenario/index.ts';
+import { ofTransactionChecks } from './corrected-checks.ts';
 import type { EarlierRow, Written } from './row.ts';
 import { isUpTo, type StoredRun } from './stored-run.ts';
 
@@ -14,7 +15,8 @@ export function correctionsSince({ release }: StoredRun, written: Written): Corr
   // A mutant may switch on the feature that has the bug.
   const sets = mutants.filter(({ id }) => scenario.mutants.includes(id)).map((one) => one.sets);
   const options: typeof scenario.options = Object.assign({}, ...sets, scenario.options);
-  return [...all, ...ofDestroyedNodes(written), ...ofSlowFaults(written)].filter(
+  const shared = [ofDestroyedNodes, ofSlowFaults, ofTransactionChecks].flatMap((of) => of(written));
+  return [...all, ...shared].filter(
     (one) => isUpTo(release, one.until) && (one.affects?.(options, factsOf(scenario)) ?? true),
   );
 }

@@ -24,6 +24,8 @@ interface TraceFacts {
   readonly kernel: number | null;
   /** The ids of the invariants that were checked. */
   readonly checked: readonly string[];
+  /** The id of the one that ended the run. */
+  readonly violated: string | null;
   /** The timed faults that happened, if the release may have drawn them otherwise. */
   readonly faults: readonly FaultAction[];
 }
@@ -70,6 +72,7 @@ export function storedBlocks(blocks: TraceBlocks): StoredRun {
     namesNodeBuild: footer?.nodeBuild !== undefined,
     kernel: footer?.host === undefined ? null : Number(footer.host['kernel'] ?? 1),
     checked: footer?.verdicts.map(({ id }) => id) ?? [],
+    violated: footer?.violation?.invariant ?? null,
     faults: events
       .filter(({ kind }) => kind === 'fault')
       .map(({ payload }) => payload as FaultAction)

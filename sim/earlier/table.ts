@@ -2,6 +2,7 @@
 import { isOfUser } from '../engine/index.ts';
 import { classKind, mayLie, nodeKindOf, PROGRAMS, setting } from '../scenario/index.ts';
 import type { Edit } from '../scenario/index.ts';
+import { inexactMaelstrom, laxReadUncommitted } from './corrected-checks.ts';
 import { correctedProtocols, laterInvariants } from './corrections.ts';
 import { faultsWithoutClusterForms } from './drawn-faults.ts';
 import type { EarlierRow, Written } from './row.ts';
@@ -149,6 +150,8 @@ export const earlierRows: readonly EarlierRow[] = [
       return trace === null || trace.checked.includes(`programs/${level}`);
     },
   },
+  inexactMaelstrom,
+  laxReadUncommitted,
   correctedProtocols,
   laterInvariants,
 ];

@@ -7,11 +7,13 @@ export function blindCheckGaps(tally: Readonly<Tally>): Reason[] {
   const isUnlisted = tally['commit-unlisted'] && !tally['commit-listed'];
   const [request] = namesIn(tally, 'abandoned');
   const [result] = namesIn(tally, 'result-ignored');
+  const [operation] = namesIn(tally, 'operation-dropped');
   return [
     ...silentNodeGaps(tally),
     ...(nodes.length === 0 ? [] : [reason('node-never-replied', { nodes })]),
     ...(isUnlisted ? [reason('commits-never-listed', {})] : []),
     ...(request === undefined ? [] : [reason('request-abandoned', { request })]),
+    ...(operation === undefined ? [] : [reason('operation-left-open', { operation })]),
     ...(result === undefined ? [] : [reason('finally-result-ignored', { result })]),
   ];
 }

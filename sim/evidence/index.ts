@@ -4,7 +4,7 @@ export { runFeatures } from './features.ts';
 export { inconclusiveReasons, missingRules } from './inconclusive.ts';
 export { addTally, tallyRun } from './tally.ts';
 export type { Tally } from '../engine/index.ts';
-export { mayViolate, undecidedIn, wantsViolation } from './outcome.ts';
+export { mayViolate, undecidedIn, unseenViolationGaps, wantsViolation } from './outcome.ts';
 export { judgedIn, unjudgedRuns } from './outcomes.ts';
 export { unlistedGaps } from './unlisted.ts';
 export { suspiciousSteps } from './suspicious-steps.ts';

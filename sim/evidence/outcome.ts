@@ -1,5 +1,6 @@
 /** Compares the results of the invariants with the scenario's `expect`. */
-import type { Expectation, Prepared } from '../scenario/index.ts';
+import { reason as reasonOf, type Reason } from '../reasons/index.ts';
+import type { Expectation, Prepared, Scenario } from '../scenario/index.ts';
 import type { ScenarioRun } from '../trace/index.ts';
 
 /** Returns the ids of the invariants that the run had to decide but did not. */
@@ -18,6 +19,15 @@ export function undecidedIn(
   // A complete run must decide the invariants that the scenario names, and at least one.
   const isBare = open.length === verdicts.length;
   return open.flatMap(({ id }) => (reason === 'events' || isBare || named.has(id) ? [id] : []));
+}
+
+/** A search ends at its first violation, so it says nothing about further expected ones. */
+export function unseenViolationGaps({ expect }: Scenario, violated: readonly string[]): Reason[] {
+  if (typeof expect === 'string' || !violated.some((id) => expect[id] === 'violates')) return [];
+  const invariants = Object.keys(expect).filter(
+    (id) => expect[id] === 'violates' && !violated.includes(id),
+  );
+  return invariants.length === 0 ? [] : [reasonOf('expected-violation-unseen', { invariants })];
 }
 
 /** Whether the scenario expects a violation of this invariant. */

@@ -33,15 +33,27 @@ export function serviceReasons(scenario: Scenario, tally: Readonly<Tally>): Reas
   });
 }
 
-/**
- * A single run reports these by itself. Only some strategies of a search test liveness, so a short
- * search would lack it with some seeds.
- */
-export function namedReasons(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
-  const { invariants = [], expect } = scenario;
-  if (tally.runs === 1 || expect === 'standstill') return [];
+function namedUntested({ invariants = [], expect }: Scenario, tally: Readonly<Tally>): string[] {
   const named = [...invariants, ...(typeof expect === 'string' ? [] : Object.keys(expect))];
-  const untested = untestedIn(tally).filter((id) => named.includes(id));
+  return untestedIn(tally).filter((id) => named.includes(id));
+}
+
+/** Such a test has always passed with an untested check, so that is only a gap. */
+function mayLeaveUntested({ expect }: Scenario, { runs }: Readonly<Tally>): boolean {
+  return runs === 1 || expect === 'standstill';
+}
+
+/** Outside a search, each run reports these by itself. */
+export function namedGaps(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
+  if (tally.searched === undefined || !mayLeaveUntested(scenario, tally)) return [];
+  const invariants = namedUntested(scenario, tally).filter((id) => !isEventual({ id }));
+  return invariants.length === 0 ? [] : [reason('named-unchecked', { invariants })];
+}
+
+/** Only some strategies of a search test liveness, so a short one would lack it with some seeds. */
+export function namedReasons(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
+  if (mayLeaveUntested(scenario, tally)) return [];
+  const untested = namedUntested(scenario, tally);
   const ofFields = untested.flatMap((id) => missingFieldReason(id, tally) ?? []);
   const others = untested.filter(
     (id) => missingFieldReason(id, tally) === null && !isEventual({ id }),

@@ -24,6 +24,7 @@ import { slowPackageWarnings } from './slow-packages.ts';
 import { suspiciousSteps } from './suspicious-steps.ts';
 import { undecidedWarnings } from './undecided.ts';
 import { unlistedGaps, unlistedIn } from './unlisted.ts';
+import { namedGaps } from './untested.ts';
 import { unmetNeeds, unusedSettings } from './unused-settings.ts';
 import { vacuousWarnings } from './vacuous.ts';
 
@@ -61,6 +62,7 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
       reason(NODE_DOWN, { invariant }),
     ),
     ...unlistedGaps(scenario, unlistedIn(tally)),
+    ...namedGaps(scenario, tally),
     ...progressWarnings(tally),
     ...undecidedWarnings(tally),
     ...slipGaps(tally),

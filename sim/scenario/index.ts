@@ -56,6 +56,7 @@ export { hasPlannedFaults, randomFaultsEnd } from './prepare/timeline.ts';
 export { directorOf, drawnTimeline, faultModelOf, faultOf } from './prepare/timeline.ts';
 export {
   chosenIds,
+  replacesDefaults,
   earlyWarningsOf,
   knownInvariants,
   requiredId,

@@ -37,6 +37,15 @@ export function knownInvariants(entry: ProtocolEntry, catalogue: Catalogue): rea
   ];
 }
 
+/** False without a list of `invariants`, and for one that only adds. */
+export function replacesDefaults({ invariants: named }: Wanted, entry: ProtocolEntry): boolean {
+  const isDefault = (id: string): boolean => entry.invariants.some((one) => one.id === id);
+  const adds = (id: string): boolean =>
+    ADDITIONS.includes(id) || !!entry.unpromised?.some((one) => one.id === id && one.isAddition);
+  if (named === undefined) return false;
+  return named.length === 0 || named.some((id) => !adds(id) || isDefault(id));
+}
+
 /**
  * Returns the ids to check. The default is every invariant that the protocol guarantees with these
  * options, plus the required consistency level, or else the level that the protocol guarantees.
@@ -47,11 +56,7 @@ export function chosenIds(
   catalogue: Catalogue,
 ): readonly string[] {
   const { invariants: named = [], options = {} } = wanted;
-  const isDefault = (id: string): boolean => entry.invariants.some((one) => one.id === id);
-  const adds = (id: string): boolean =>
-    ADDITIONS.includes(id) || !!entry.unpromised?.some((one) => one.id === id && one.isAddition);
-  const isAddition = named.length > 0 && named.every((id) => adds(id) && !isDefault(id));
-  const invariants = isAddition ? undefined : wanted.invariants;
+  const invariants = replacesDefaults(wanted, entry) ? wanted.invariants : undefined;
   const promises = promisesOf(entry, options, knownFacts(wanted), wanted.mutants);
   const expected = expectedIds(wanted);
   const showsHarm = expected.length + (wanted.mutants?.length ?? 0) > 0;

@@ -23,14 +23,11 @@ test('an operation that never ends is named', async () => {
   expect(violation).toBe(`one's operation {"type":"read","key":"x"} is still open after 30000 ms`);
 });
 
-test('an operation that is open when its process has nothing left to run never ends', async () => {
-  const ending = (code: string): Record<string, string> => ({
-    one: `import { operation } from '${observe}';
-      void operation('write', 'x', 1, () => new Promise((done) => { ${code} }));`,
-  });
-  expect((await runPrograms(ending(''))).violation).toContain('never ends');
-  expect((await runPrograms(ending('setTimeout(done, 10);'))).violation).toBe(null);
-  expect((await runPrograms(ending('setTimeout(process.exit, 10, 0);'))).violation).toBe(null);
+test('an operation that its program has stopped waiting for is no violation', async () => {
+  const one = `import { operation } from '${observe}';
+    const write = operation('write', 'x', 1, () => new Promise(() => {}));
+    await Promise.race([write, new Promise((done) => setTimeout(done, 10))]);`;
+  expect((await runPrograms({ one })).violation).toBe(null);
 });
 
 test.each([

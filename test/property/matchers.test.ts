@@ -62,6 +62,16 @@ test('an operation that the model does not know is unknown', () => {
   );
 });
 
+test('among known operations, an unknown one only warns', () => {
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
+  const pinged = (read: number): History =>
+    inTurn([{ type: 'write', value: 1 }, null], [{ type: 'ping' }, null], [{ type: 'read' }, read]);
+  expect(pinged(1)).toBeLinearizable(register());
+  expect(pinged(2)).not.toBeLinearizable(register());
+  expect(warn.mock.calls).toEqual([[expect.stringContaining('but not {"type":"ping"}')]]);
+});
+
 test.each([
   ['has no output', [['r', 'x', null]], null, 'lacks its steps'],
   ['writes a register', [['w', 'x', 1]], [['w', 'x', 1]], 'no transaction of the model'],

@@ -40,6 +40,9 @@ slow.each([
   ['3513c496/gateway.msgpack', 8, '5a84091e8bba7fc9', 'programs/no-uncaught-error'],
   ['3513c496/listener.msgpack', 5, 'fed22b2936a14300', 'programs/no-uncaught-error'],
   ['histories-0.13.0/lost-counter.msgpack', 0, 'a4c10fede68cc15d', null],
+  ['checks-0.13.0/cas.msgpack', 31, '33e940fbef4ed6e6', null],
+  ['checks-0.13.0/invented.msgpack', 31, '732248f66e3a3308', null],
+  ['checks-0.13.0/echo.msgpack', 3, 'ecf9ab78563fd5c2', 'maelstrom/echo'],
   ['0d7873c8/rejection.msgpack', 1, 'ca60629f4098c7de', 'programs/no-uncaught-error'],
 ])('the trace %s opens whole and replays', expectReplay);
 

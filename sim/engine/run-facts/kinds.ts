@@ -164,6 +164,8 @@ export interface NamedFacts extends Record<FormerCheckKind, string> {
   'result-ignored': string;
   /** The client of this request stopped waiting for it, although no fault was near. */
   abandoned: string;
+  /** This operation was open when its process had nothing left to run. */
+  'operation-dropped': string;
   /** This Maelstrom node left a request unanswered. */
   'node-silent': string;
   /** This one replied to a request. */

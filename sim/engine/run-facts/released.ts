@@ -18,6 +18,8 @@ export type TallyKey = TallyName | `${TallyGroup} ${string}`;
 type NewerKind =
   | 'check-outcome'
   | ('command' | 'only-decision' | 'field-empty' | 'field-filled')
+  | ('result-ignored' | 'abandoned' | 'operation-dropped')
+  | `node-${'silent' | 'replied' | 'unchecked'}`
   | 'fault-effect'
   | 'hook-ignored'
   | 'unconfirmed'
@@ -27,6 +29,7 @@ type NewerKind =
   | 'vacuous';
 type NewerFact =
   | 'of-class'
+  | ('commit-listed' | 'commit-unlisted')
   | ('updates-lost' | 'read-undefined')
   | `lie-${'delivered' | 'changed' | 'signed' | 'verified'}`
   | ('class-signs' | 'after-malformed-lie' | 'spoiled-accepted')

@@ -14,6 +14,8 @@ import {
   messagesOf,
   reason,
   type Reason,
+  RELEASES,
+  rowOf,
   isGap,
   stricterOf,
   strictWith,
@@ -120,6 +122,8 @@ function saveFirstRun(
   return saveWarning(kept, subject, { place, style: plainStyle() });
 }
 
+const NEWER_RELEASES: readonly unknown[] = RELEASES.slice(RELEASES.indexOf('0.14.0'));
+
 function askedButUntested(
   group: readonly Evidence[],
   tally: Tally,
@@ -127,7 +131,9 @@ function askedButUntested(
 ): Reason[] {
   const untested = new Set(group.flatMap(({ asked }) => [...asked]));
   untested.delete(handlersDoNotThrow.id);
-  const named = known.flatMap(({ data }) => [data['invariant'], data['invariants']].flat());
+  // A newer warning must not take the place of this gap, which every strict test has.
+  const older = known.filter(({ code }) => !NEWER_RELEASES.includes(rowOf(code).since));
+  const named = older.flatMap(({ data }) => [data['invariant'], data['invariants']].flat());
   const judged = judgedIn(tally);
   const open = [...untested].filter((id) => !named.includes(id) && !judged.includes(id));
   const ofFields = open.flatMap((id) => missingFieldReason(id, tally) ?? []);

@@ -6,6 +6,7 @@ import { map, models } from '../../../invariants/history/index.ts';
 import type { Model, TransactionModel } from '../../../invariants/history/index.ts';
 import { toModelOperations, withMeanings } from '../../history/index.ts';
 import type { ClientHistory, History, Operation, TransactionInput } from '../../history/index.ts';
+import { warn } from './evidence.ts';
 
 type Checked = Model | TransactionModel;
 
@@ -40,15 +41,27 @@ export function fitted(history: History, model: Checked): [History, Checked] | s
   if (types === undefined) return [history, model];
   const translated =
     workload === undefined ? history : toModelOperations(history as ClientHistory, workload);
-  const foreign = translated.find((one) => !types.includes(typeOf(one) as string));
-  if (foreign !== undefined) {
-    const input = JSON.stringify(foreign.input);
-    return `the model ${model.name} knows ${types.join(', ')}, but not ${input}`;
+  const foreign = translated.filter((one) => !types.includes(typeOf(one) as string));
+  if (foreign[0] !== undefined) {
+    const input = JSON.stringify(foreign[0].input);
+    const why = `the model ${model.name} knows ${types.join(', ')}, but not ${input}`;
+    if (foreign.length === history.length) return why;
+    // Among known operations, it may be one without effect, or another name for a known one.
+    warnOfForeign(model, typeOf(foreign[0]), why);
   }
   // The workload `register` has one register for each key.
   const hasCommands = translated.some((one, i) => typeOf(one) !== typeOf(history[i] as Operation));
   const isKeyed = workload === 'register' && hasCommands;
   return [withMeanings(translated, model.name), isKeyed ? map(model.initialValue) : model];
+}
+
+const warned = new Set<string>();
+
+/** A property calls its matcher for every value. */
+function warnOfForeign({ name }: Model, type: unknown, why: string): void {
+  const id = JSON.stringify([name, type]);
+  if (!warned.has(id)) warn(`${why}, so such operations may be unchecked; rename or remove them`);
+  warned.add(id);
 }
 
 /** A user's model may have the name of a built-in one, or extend it, so this goes by `step`. */

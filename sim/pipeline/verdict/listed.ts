@@ -15,6 +15,7 @@ import {
   inFull,
   nodeKindOf,
   promisesOf,
+  replacesDefaults,
   RULE_KINDS,
   type Scenario,
 } from '../../scenario/index.ts';
@@ -27,16 +28,15 @@ const ASK_FOR_PROGRESS = new Set(['stalls', 'liveness', 'phases-liveness']);
 
 /** Whether the scenario, its protocol's defaults or the chosen strategy list `PROGRESS`. */
 export function listsProgress({ scenario, catalogue }: Subject, portfolio: Portfolio): boolean {
-  const { invariants, skip = [], protocol } = scenario;
+  const { invariants = [], skip = [], protocol } = scenario;
   if (skip.includes(PROGRESS)) return false;
   if (scenario.extra_faults?.includes('lasting-cut') === true) return true;
   const isChosen = portfolio.name !== defaultPortfolio.name;
   if (isChosen && portfolio.arms.some(({ arm }) => ASK_FOR_PROGRESS.has(arm.name))) return true;
   const entry = catalogue.protocols.get(protocol);
-  // The idle check adds to the defaults.
-  const replacesDefaults = invariants !== undefined && invariants.join() !== IDLE_PROGRESS;
-  if (replacesDefaults) return invariants.includes(PROGRESS);
-  return entry?.promisesProgress === true || !!entry?.invariants.some(({ id }) => id === PROGRESS);
+  if (entry === undefined || replacesDefaults(scenario, entry))
+    return invariants.includes(PROGRESS);
+  return entry.promisesProgress === true || entry.invariants.some(({ id }) => id === PROGRESS);
 }
 
 /** What a stall of this class does. Undefined if its progress is not checked. */

@@ -18,6 +18,7 @@ import {
   tallyRun,
   undecidedIn,
   unreachedIn,
+  unseenViolationGaps,
   wantsViolation,
   warningsOf,
   withKinds,
@@ -102,6 +103,8 @@ export function verdictOf(evidence: Evidence): Verdict {
   const warnings = scenario ? knownWarnings(scenario, tally, hasFinished) : [];
   const violated = failures.map(({ invariant }) => invariant);
   if (scenario) warnings.push(...initialWarnings(scenario, violated));
+  if (scenario && tally.searched !== undefined)
+    ofRuns.push(...unseenViolationGaps(scenario, violated));
   ofRuns.push(...doubtsIn(tally, failures.length > 0 ? violated : undefined));
   if (hasFinished) reasons.push(...unreachedGoals(evidence));
   for (const missing of isMissing ? [] : notShown(evidence)) {

@@ -21,6 +21,9 @@ const source = 'the documentation of Maelstrom';
 const stdioOf = ({ nodes }: WorldView, node: number) =>
   (nodes[node]?.state as NodeState | null | undefined)?.stdio;
 
+const isInexact = ({ options }: WorldView): boolean =>
+  (options as { inexact_maelstrom?: boolean } | null)?.inexact_maelstrom === true;
+
 export function invariantsFor(config: MaelstromConfig): Invariant[] {
   const { workload, availability } = config;
   const { title, isEventual } = workloads[workload];
@@ -86,7 +89,7 @@ class HistoryMonitor implements Monitor {
     const verdict: Verdict =
       workload.isEventual && isEarly
         ? 'faults continued after the time limit, so nodes had no time to recover'
-        : workload.check(history, config, finalUs(config));
+        : workload.check(history, config, finalUs(config), isInexact(world));
     this.whyUndecided = typeof verdict === 'string' ? verdict : null;
     this.judged = this.whyUndecided === null && whyNoSuccess(history, config) === undefined;
     if (!isAnomaly(verdict)) return null;
@@ -100,7 +103,7 @@ class HistoryMonitor implements Monitor {
     });
     if (workload.isEventual) return finding;
     return dated(finding, history, world, (earlier) =>
-      isAnomaly(workload.check(earlier, config, finalUs(config))),
+      isAnomaly(workload.check(earlier, config, finalUs(config), isInexact(world))),
     );
   }
 
@@ -212,7 +215,10 @@ function available(least: number, config: MaelstromConfig): Invariant {
       const ok = history.length - failed.length;
       judged = history.length > 0;
       // A product would be rounded: 0.55 * 100 is more than 55.
-      if (!judged || ok / history.length >= least) return null;
+      const isEnough = isInexact(world)
+        ? ok >= least * history.length
+        : ok / history.length >= least;
+      if (!judged || isEnough) return null;
       const percent = Number((100 * least).toFixed(4));
       const message = `${ok} of ${history.length} requests succeeded; expected ${percent} %`;
       const facts = failed.slice(-MOST_FACTS).map((one) => factOf(one, config));

@@ -52,6 +52,30 @@ export const blindRows = {
     isGap: true,
     since: '0.14.0',
   },
+  'operation-left-open': {
+    message: [
+      '{operation} was open when its process exited with nothing left to run, so it may hang;',
+      'if the program stops waiting for it, let the function that `operation` calls throw then',
+    ],
+    isGap: true,
+    since: '0.14.0',
+  },
+  'named-unchecked': {
+    message: [
+      'no run tested {invariants}, which the scenario names;',
+      'add the faults or requests that exercise it, or make more runs',
+    ],
+    isGap: true,
+    since: '0.14.0',
+  },
+  'expected-violation-unseen': {
+    message: [
+      'the search ended at its first violation, and has not seen {invariants} violated;',
+      'give each expected violation a scenario of its own, and `skip` the others there',
+    ],
+    isGap: true,
+    since: '0.14.0',
+  },
   'finally-result-ignored': {
     message: [
       'finally returned {result}, which counts as a pass;',

@@ -122,6 +122,7 @@ const earlierBehaviours = [
   'still_clocks',
   'uncounted_429',
   'ignored_nulls',
+  'inexact_maelstrom',
 ] as const;
 
 export type EarlierBehaviour = (typeof earlierBehaviours)[number];
@@ -215,6 +216,13 @@ const mapping = z.strictObject({
       'true: a read of null fits every counter and set, and a transfer that answers false counts ' +
         'as done. Schism sets it to replay a run of version 0.13.0 or earlier.',
     ),
+  inexact_maelstrom: z
+    .boolean()
+    .optional()
+    .describe(
+      "true: Maelstrom's checks of echo, cas and availability have their earlier errors. " +
+        'Schism sets it to replay a run of version 0.13.0 or earlier.',
+    ),
   timers_by_time: z
     .boolean()
     .optional()
@@ -259,6 +267,7 @@ export type MachinePlan = Readonly<Record<MachineBehaviour, z.output<typeof sett
   readonly still_clocks?: boolean;
   readonly uncounted_429?: boolean;
   readonly ignored_nulls?: boolean;
+  readonly inexact_maelstrom?: boolean;
 };
 
 /** What the contracts allow and `machine: linux` leaves out. A run logs each occurrence. */

@@ -77,6 +77,22 @@ slow('a write must succeed after the faults, unless the disk has failed', async 
   expect(await project.run({ ...given, faults: [full, ...lateKill] })).toEqual(passed);
 });
 
+slow('a write or a read that is excused leaves its check undecided', async () => {
+  const checksOf = async (given: Parameters<typeof project.run>[0]): Promise<unknown> => {
+    const { out } = await cli([project.scenario(given), '--seed', '1', '--no-trace', '--json']);
+    return (JSON.parse(out) as { covered: { checks: unknown } }).covered.checks;
+  };
+  const excused = { undecided: { excused: 1 } };
+  const step = { at: '1s', 'clock-step': { nodes: 'db-1', by: '-600s' } };
+  expect(await checksOf({ env: { BUG: 'read-only' }, faults: [step, ...lateKill] })).toMatchObject({
+    'workload/nodes-answer': { held: 1 },
+    'workload/writes-resume': excused,
+  });
+  expect(await checksOf({ faults: [{ at: '1s', kill: 'db-2' }] })).toMatchObject({
+    'workload/nodes-answer': excused,
+  });
+});
+
 slow('no write is demanded while a clock is wrong, or after a node has left', async () => {
   const given = { env: { BUG: 'read-only' }, faults: lateKill };
   const step = { at: '1s', 'clock-step': { nodes: 'db-1', by: '-600s' } };

@@ -3,9 +3,9 @@ import { resolve } from 'node:path';
 import * as fc from 'fast-check';
 import { plugin, scenarios, schedules, subject, type Schedule } from 'schism/property';
 import { command } from '../../pipeline/table/results.ts';
-import { RAFT, run, write, type Example, type Examples } from '../example.ts';
+import { APP, RAFT, run, search, write, type Example, type Examples } from '../example.ts';
 import { simulating, thrownBy } from './entry-points.ts';
-import { service, SERVICE } from './programs.ts';
+import { app, service, SERVICE } from './programs.ts';
 
 const STRICT: object = { strict: '0.14.0' };
 
@@ -79,6 +79,28 @@ export const impatient = (handler: string): Example =>
     },
   );
 
+/** A program whose last write gets this executor of its promise. */
+export const lastWrite = (executor: string): Example =>
+  run(
+    APP,
+    app(`const { operation } = require('schism/observe');
+      (async () => {
+        await operation('write', 'x', 1, async () => {});
+        await operation('read', 'x', async () => 1);
+        await operation('write', 'x', 2, () => new Promise(${executor})).catch(() => {});
+      })();`),
+  );
+
+export const namingHistory = (more: object): Example =>
+  search(1, { ...RAFT, invariants: ['history/linearizable'], ...more });
+
+export const expecting = (...ids: string[]): Example =>
+  search(50, {
+    ...RAFT,
+    mutants: ['vote-skip-log-check'],
+    expect: Object.fromEntries(ids.map((id) => [id, 'violates'])),
+  });
+
 export const ofBlindChecks: Examples = {
   'history-cut-short': asserting(brokenRuns, (one) => one.history),
   'holds-always-false': asserting(brokenRuns, (one) => one.holds()),
@@ -90,5 +112,8 @@ export const ofBlindChecks: Examples = {
   'node-fell-silent': silentAfter(4000),
   'commits-never-listed': kafkaListing('{}'),
   'request-abandoned': impatient('if (globalThis.isEven = !globalThis.isEven) response.end();'),
+  'operation-left-open': lastWrite('() => {}'),
+  'named-unchecked': namingHistory({}),
+  'expected-violation-unseen': expecting('raft/leader-completeness', 'raft/election-safety'),
   'finally-result-ignored': simulating({ finally: () => ['an order is lost'], ...STRICT }),
 };

@@ -11,6 +11,7 @@ import {
   LEAST_HANG_US,
   OPERATIONS_END,
   type Plain,
+  runFact,
   type RunFact,
   withoutValues,
 } from '../../../engine/index.ts';
@@ -60,7 +61,8 @@ interface Calls {
 
 /** These operations may legitimately block for ever, on an empty queue or a held lock. */
 const BLOCKING: readonly unknown[] = ['dequeue', 'acquire'];
-const mayBlock = (input: Plain) => BLOCKING.includes((input as { type?: unknown }).type);
+const typeOf = (input: Plain): string | undefined => (Object(input) as { type?: string }).type;
+const mayBlock = (input: Plain) => BLOCKING.includes(typeOf(input));
 
 /**
  * Node.js exits with 0 when it has nothing left to run, even if a promise is pending. Schism ends a
@@ -76,8 +78,11 @@ class OpenOperations implements Monitor {
   /** By node. Replaced, never changed: forks share it. */
   private calls: readonly (Calls | null)[];
   private hasEnded = false;
-  /** The first operation that was open when its process had nothing left to run. */
-  private dropped: (Call & { readonly node: string }) | null = null;
+  /**
+   * The first operation that was open when its process had nothing left to run. The program may
+   * have stopped waiting for it, so it is no violation.
+   */
+  private dropped: string | undefined;
 
   constructor(calls: readonly (Calls | null)[]) {
     this.calls = calls;
@@ -89,7 +94,8 @@ class OpenOperations implements Monitor {
     this.readNotes(world, node, state);
     const calls = this.calls[node];
     const [oldest] = calls?.process === state.life.id && hasRunOut(state) ? calls.open : [];
-    if (oldest !== undefined) this.dropped ??= { node: world.nodeIds[node] as string, ...oldest };
+    if (oldest !== undefined)
+      this.dropped ??= `${world.nodeIds[node]}'s ${typeOf(oldest.input) ?? 'operation'}`;
     return null;
   }
 
@@ -133,7 +139,8 @@ class OpenOperations implements Monitor {
   }
 
   tallied(world: World): RunFact[] {
-    return this.stalledSince(world) < world.now / 2 ? ['stalled'] : [];
+    const dropped = this.dropped === undefined ? [] : [runFact('operation-dropped', this.dropped)];
+    return this.stalledSince(world) < world.now / 2 ? ['stalled', ...dropped] : dropped;
   }
 
   atEnd(world: World): Finding | null {
@@ -144,19 +151,15 @@ class OpenOperations implements Monitor {
       world.config.recoveryUs ?? Math.max(LEAST_HANG_US * world.network.lossFactor, now / 3);
     const hadTime = isCalm(world) && now - lastFaultAt >= boundUs;
     this.judged = this.hasEnded && (hadTime || waiting.length === 0);
-    const overdue = hadTime ? waiting.find(({ at }) => now - at > boundUs) : undefined;
-    const hung = overdue ?? this.dropped;
-    if (hung === null) return null;
-    this.judged ||= overdue === undefined;
+    const hung = hadTime ? waiting.find(({ at }) => now - at > boundUs) : undefined;
+    if (hung === undefined) return null;
     const { node, input, at, event } = hung;
     const call = `${node}'s operation ${JSON.stringify(input)}`;
-    const { type = 'an operation' } = Object(input) as { type?: string };
+    const type = typeOf(input) ?? 'an operation';
     const calm = lastFaultAt > 0 ? `, ${ms(now - lastFaultAt)} after the last fault` : '';
     const key = withoutValues(`${node} does not end ${type}`);
     return {
-      message: overdue
-        ? `${call} is still open after ${ms(now - at)}${calm}`
-        : `${call} never ends: its process exited with nothing left to run`,
+      message: `${call} is still open after ${ms(now - at)}${calm}`,
       key,
       aliases: [{ key }],
       facts: [{ text: `${call} began at ${ms(at)}`, node, ...(event < 0 ? {} : { event }) }],

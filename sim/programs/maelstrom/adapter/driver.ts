@@ -65,7 +65,7 @@ export class WorkloadDriver implements Driver {
   private spreadsSinceUs = 0;
   private roundUs = 0;
   /** The clients that have given up their reads in this round. */
-  private excused: readonly string[] = [];
+  excused: readonly string[] = [];
 
   constructor(test: Test) {
     this.test = test;

@@ -1,7 +1,12 @@
 /** The nodes from which no answer can be demanded once the faults have ended. */
-import type { World } from '../../../engine/index.ts';
+import { runFact, type RunFact, type World } from '../../../engine/index.ts';
 import type { ClientHistory } from '../../../history/index.ts';
 import { isImpaired } from '../../cluster/index.ts';
+
+/** The note of a check that would have failed without one of these excuses. */
+export function excusedFact(invariant: string): RunFact {
+  return runFact('check-outcome', { invariant, outcome: 'dropped', cause: 'excused' });
+}
 
 /** Whether an operator may have removed this node. */
 export function mayHaveLeft(history: ClientHistory, host: string): boolean {

@@ -9,10 +9,11 @@ import { bodyText } from '../format.ts';
 import { checkerFacts, isAnomaly } from '../workloads/checked.ts';
 import type { Anomaly, Body } from '../workloads/workload.ts';
 import { resumeWorkload, UNUSED_KEY, WorkloadDriver } from './driver.ts';
-import { mayHaveLeft } from './excuses.ts';
+import { excusedFact, mayHaveLeft } from './excuses.ts';
 import { hostOf, type Test } from './test.ts';
 
 const source = 'the workload';
+const NODES_ANSWER = 'workload/nodes-answer';
 
 /** The history is checked when it has grown by this factor, so that a run stops near its bug. */
 const GROWTH = 1.1;
@@ -36,7 +37,7 @@ export function invariantsOf({ config, kind }: Test): Invariant[] {
     },
     namingHalfOpen(
       {
-        id: 'workload/nodes-answer',
+        id: NODES_ANSWER,
         title: 'every node answers reads once the faults are over',
         source,
         create: () => new AnswerCheck(),
@@ -212,8 +213,10 @@ class AnswerCheck implements Monitor {
   }
 
   tallied(world: World): RunFact[] {
-    const client = driverOf(world)?.silence?.client;
-    if (client === undefined || world.violation !== null) return [];
+    const driver = driverOf(world);
+    if (driver === null || world.violation !== null) return [];
+    const client = driver.silence?.client;
+    if (client === undefined) return driver.excused.length > 0 ? [excusedFact(NODES_ANSWER)] : [];
     const why = `every read through ${client.host} failed with ${client.lastError}`;
     return [runFact('reads-unfinished', why)];
   }

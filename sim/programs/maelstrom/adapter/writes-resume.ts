@@ -5,6 +5,7 @@ import { formatDuration } from '../../../support/values/index.ts';
 import { namingHalfOpen, recoveryUs } from '../../cluster/index.ts';
 import type { Client } from './client.ts';
 import { resumeWorkload, WorkloadDriver } from './driver.ts';
+import { excusedFact } from './excuses.ts';
 import { WRITES_RESUME } from './final-write.ts';
 
 /** The clients that have tried in vain; none if the write has succeeded, or was not demanded. */
@@ -46,6 +47,9 @@ class WriteCheck implements Monitor {
   }
 
   tallied(world: World): RunFact[] {
+    const { driver } = world;
+    if (driver instanceof WorkloadDriver && driver.finalWrite?.status === 'excused')
+      return [excusedFact(WRITES_RESUME)];
     const [client] = refusedClients(world);
     if (client === undefined || isDatabaseAtFault(world)) return [];
     const why = `every write through ${client.host} failed with ${client.lastError}`;

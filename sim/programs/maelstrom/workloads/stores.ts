@@ -38,12 +38,13 @@ export const linKv: Workload = {
       };
     };
   },
-  check(history, _, finalUs) {
+  check(history, _, finalUs, isInexact = false) {
     const operations = translated(
       history,
       (request) => ({ ...request, key: JSON.stringify(request['key']) }),
       ({ type }, reply) => {
-        if (type === 'cas' && reply['code'] === NO_SUCH_KEY) return { swapped: false, saw: null };
+        const isAbsent = reply['code'] === NO_SUCH_KEY && !isInexact;
+        if (type === 'cas' && isAbsent) return { swapped: false, saw: null };
         if (type === 'cas') return { swapped: reply.type === 'cas_ok' };
         return reply.type === 'read_ok' ? (reply['value'] ?? null) : null;
       },
