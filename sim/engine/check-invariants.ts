@@ -19,7 +19,7 @@ import {
 import { askLookout, hasLastingFaults, lookoutsOf } from './lookouts.ts';
 import type { NodeView } from './view.ts';
 import type { World } from './world-interface.ts';
-import { BEYOND_BOUNDS, checkWarnings, MALFORMED_LIE, stopIfAsked } from './warnings.ts';
+import { BEYOND_BOUNDS, checkWarnings, stopIfAsked } from './warnings.ts';
 
 /**
  * Calls the monitors after an event at `actor` (-1: at no single node). If the handler threw, that
@@ -146,20 +146,32 @@ function report(world: World, watcher: string, actor: number, finding: Finding |
     if (isDecided(world)) return;
     const one = asListed(world, watcher, reported);
     if (one === null) continue;
-    const lie = world.adversary?.malformedLie;
+    const lie = world.adversary?.doubtfulLie;
     if (lie) {
       world.usage = { ...world.usage, ignored: one.invariant ?? watcher };
-      const message = `after ${lie}, ${one.message}`;
-      return stopIfAsked(world, actor, { ...one, message, id: MALFORMED_LIE });
+      const message = `after ${lie.text}, ${one.message}`;
+      return stopIfAsked(world, actor, { ...one, message, id: lie.code });
     }
     if (world.isBeyondBounds && ignores(world, one.invariant ?? watcher)) {
       return stopIfAsked(world, actor, { ...one, id: BEYOND_BOUNDS });
     }
-    const violation = violationFrom(world, watcher, actor, one);
+    const violation = violationFrom(world, watcher, actor, withBorrowedLie(world, one));
     if (violation === null) continue;
     if (violation.isKnown === true) world.violation ??= violation;
     else world.violation = reviewed(world, violation);
   }
+}
+
+/** Schism cannot see every signature, so the user has to judge whether such a lie is possible. */
+function withBorrowedLie({ adversary, struck }: World, finding: Finding): Finding {
+  for (let link = adversary && struck; link !== null; link = link.before) {
+    if (link.action['borrowed'] === undefined) continue;
+    const text =
+      'a lie has a message from another run; no real attacker has that if it holds a signature ' +
+      'or MAC which `host.sign` has not made';
+    return { ...finding, facts: [...finding.facts, { text }] };
+  }
+  return finding;
 }
 
 /**

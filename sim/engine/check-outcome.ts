@@ -27,6 +27,8 @@ type WhyDropped =
   | 'beyond-bounds'
   /** A lie had lacked a required field. */
   | 'malformed-lie'
+  /** A lie had held a message from another run. */
+  | 'borrowed-lie'
   /** The search kept a node down, and the check may need all nodes. */
   | 'node-down'
   /** The check fails in the added time without faults too. */

@@ -197,3 +197,4 @@ export { protocolKey } from './identity.ts';
 export type { RuleDoubt, RuleMisuse } from './run-facts/kinds.ts';
 export { MALFORMED_LIE, SPOILED_EVIDENCE } from './warnings.ts';
 export { noteHit, type Hit, type HitEffects, type Mark } from './hits.ts';
+export { BORROWED_LIE } from './warnings.ts';

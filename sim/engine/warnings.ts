@@ -31,6 +31,9 @@ export const ENDED_EARLY = 'check-ended-early';
 /** The warning that takes the place of a violation after a lie that lacks a required field. */
 export const MALFORMED_LIE = 'malformed-lie';
 
+/** The same after a lie from another run, in a test that is older than such lies. */
+export const BORROWED_LIE = 'borrowed-lie';
+
 export const SPOILED_EVIDENCE = 'spoiled-evidence-accepted';
 
 export function warningsOfMonitor(monitor: Monitor, world: WorldView): readonly Warning[] {
@@ -52,7 +55,7 @@ export function warningIdsIn(world: World): string[] {
   for (const id of Object.keys(world.config.checkedUntil ?? {})) ids.push(`${ENDED_EARLY}: ${id}`);
   ids.push(...outcomesIn(world).flatMap((one) => warningOfOutcome(one) ?? []));
   if (world.usage.ignored === null) return ids;
-  return [world.adversary?.malformedLie ? MALFORMED_LIE : BEYOND_BOUNDS, ...ids];
+  return [world.adversary?.doubtfulLie?.code ?? BEYOND_BOUNDS, ...ids];
 }
 
 /** Ends the run if it has the warning at which the scenario stops. */

@@ -271,8 +271,11 @@ export interface Adversary {
   learnsLabels?: boolean;
   /** Whether lies to a class look inside headers, and sign any layout. False up to 0.12.0. */
   readsHeaders?: boolean;
-  /** Names the latest lie that lacks a field which is always there. What follows it only warns. */
-  readonly malformedLie?: string | null;
+  /** A lie that a real node may never get, with the warning that replaces a later violation. */
+  readonly doubtfulLie?: {
+    readonly code: 'malformed-lie' | 'borrowed-lie';
+    readonly text: string;
+  } | null;
   /** A `Warning` about what a lie has done. */
   readonly warning?: (Pick<Finding, 'message' | 'facts'> & { readonly id: string }) | null;
   /** Called when a message has been handled, before the invariants. */

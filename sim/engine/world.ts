@@ -383,7 +383,7 @@ class Cluster implements World {
       // An error outside the handlers is not the node's behaviour. `start` counts as a handler.
       const isMistake = error instanceof ModuleError && error.what !== 'start';
       // The user's function need not expect a malformed lie.
-      if (isMistake && !this.adversary?.malformedLie) throw error;
+      if (isMistake && !this.adversary?.doubtfulLie) throw error;
       if (error instanceof NotSimulatedError) throw StormWatch.explained(this, error, event);
       // An exception at a Byzantine node is not a violation.
       if (this.isByzantine(event.actor)) return null;

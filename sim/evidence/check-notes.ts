@@ -20,9 +20,12 @@ export function checkNotes(scenario: Scenario, world: World): CheckNote[] {
 }
 
 /** Why all checks have stopped before the end of the run, or null. */
-export function whyIgnored({ usage, adversary }: World): 'beyond-bounds' | 'malformed-lie' | null {
+export function whyIgnored({
+  usage,
+  adversary,
+}: World): 'beyond-bounds' | 'malformed-lie' | 'borrowed-lie' | null {
   if (usage.ignored === null) return null;
-  return adversary?.malformedLie ? 'malformed-lie' : 'beyond-bounds';
+  return adversary?.doubtfulLie?.code ?? 'beyond-bounds';
 }
 
 function droppedFindings(scenario: Scenario, world: World): CheckNote[] {

@@ -1,5 +1,11 @@
 /** Whether the Byzantine nodes have lied, and what their lies have reached. */
-import { countsOf, MALFORMED_LIE, runFact, SPOILED_EVIDENCE } from '../engine/index.ts';
+import {
+  BORROWED_LIE,
+  countsOf,
+  MALFORMED_LIE,
+  runFact,
+  SPOILED_EVIDENCE,
+} from '../engine/index.ts';
 import type { FaultAction, RunFact, Tally, World } from '../engine/index.ts';
 import { adversaryOf } from '../faults/index.ts';
 import { reason, type Reason } from '../reasons/index.ts';
@@ -50,15 +56,15 @@ function liarsIn(done: FaultAction): readonly string[] {
 }
 
 export function lieWarnings(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
-  const malformed = Object.values(runsByCheck(tally, 'dropped', 'malformed-lie')).reduce(
-    (sum, runs) => sum + runs,
-    0,
-  );
+  const doubted = ([MALFORMED_LIE, BORROWED_LIE] as const).flatMap((code) => {
+    const runs = Object.values(runsByCheck(tally, 'dropped', code)).reduce((sum, n) => sum + n, 0);
+    return runs === 0 ? [] : [reason(code, { runs })];
+  });
   const spoiled = tally['spoiled-accepted'];
   return [
     ...truthfulNodes(scenario, tally),
     ...unverifiedLies(tally),
-    ...(malformed === 0 ? [] : [reason(MALFORMED_LIE, { runs: malformed })]),
+    ...doubted,
     ...(spoiled === undefined ? [] : [reason(SPOILED_EVIDENCE, { runs: spoiled })]),
   ];
 }

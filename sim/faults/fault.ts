@@ -237,6 +237,8 @@ export type Alteration = {
   readonly lacks?: string;
   /** The lie is the true message, but with false evidence at this path. */
   readonly spoils?: string;
+  /** The lie holds a message from another run. This says what a later violation does. */
+  readonly borrowed?: 'fails' | 'warns';
   /** The message is withheld. */
   readonly silence?: true;
 };

@@ -27,6 +27,7 @@ import type { Portfolio, Probe, Scope, Search } from '../search/index.ts';
 import { demandsOf, listsProgress, memberCheckOf } from './verdict/listed.ts';
 import { begin } from './save/event-labels.ts';
 import { isLengthStated, probesReads, totalOutagesOf } from './find/deep-bugs.ts';
+import { trustsBorrowedLies } from './find/deep-bugs.ts';
 import { drawnRunSeeds } from './find/run-seeds.ts';
 import { portfolioNamed } from './find/strategies.ts';
 import { tuned } from './find/tuning.ts';
@@ -121,6 +122,7 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
       !about.mayLie &&
       probesReads(subject, seed) && { probesReads: true }),
     ...(memberCheck && { memberCheck }),
+    ...(trustsBorrowedLies(subject) && { trustsBorrowedLies: true }),
     ...demandsOf(subject),
     ...(faults && { faults }),
     ...((faults !== null || runsPrograms) && { topology: topologyOf(scenario) }),

@@ -7,3 +7,4 @@ export { isGap, isStrict, stricterOf, strictWith } from './strict.ts';
 export type { Strict, WithRelease } from './strict.ts';
 export { CODES, isCode, rowOf, type Code } from './table.ts';
 export { fullTemplate } from './template.ts';
+export { isStrictSince } from './strict.ts';

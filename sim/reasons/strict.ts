@@ -28,6 +28,11 @@ export function isGap({ code }: Pick<Reason, 'code'>, strict: Strict | undefined
   return row.isGap && rankOf(row.gapSince ?? row.since ?? true) <= rankOf(strict);
 }
 
+/** Whether `strict` names this release or a later one. */
+export function isStrictSince(strict: Strict | undefined, release: Release): boolean {
+  return rankOf(strict) >= rankOf(release);
+}
+
 export function stricterOf(one: Strict, other: Strict = false): Strict {
   return rankOf(other) > rankOf(one) ? other : one;
 }

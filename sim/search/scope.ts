@@ -62,6 +62,8 @@ export interface Scope {
    * meet. Default: no further requests.
    */
   readonly furtherDemands?: 'warn' | 'fail';
+  /** A violation after a lie from another run fails the test. Default: it only warns. */
+  readonly trustsBorrowedLies?: boolean;
   /** Some checks compare idle members with their leader, although the test has not asked. */
   readonly warnsOfIdleLag?: boolean;
 }

@@ -52,6 +52,8 @@ export interface WithClassDetails<State = object> {
   readonly packages?: ClassPackages;
   /** A hook into Node's loader that the start of a node installs, and that is not called. */
   readonly ignoredHook?: string | undefined;
+  /** Whether a node has called a keyed function of `node:crypto`, in any run so far. */
+  hasUsedKey?(): boolean;
   /** Whether the timer has had one period since the node's start, and so is no growing timeout. */
   isRoutineTimer?(state: State, name: string, key: string): boolean;
   /** Unlike `describe`, which stored schedules quote, it keeps the fields of a long record. */

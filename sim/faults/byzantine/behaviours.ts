@@ -204,7 +204,19 @@ function lie(
   how: BehaviourName,
   alteration: Alteration,
 ): LieFault {
-  return { kind: 'lie', how, message: eventIdentity(world, event), ...alteration };
+  const lacks = alteration.instead && missingField(world, alteration.instead as Payload);
+  const fault = { kind: 'lie', how, message: eventIdentity(world, event), ...alteration } as const;
+  return typeof lacks === 'string' ? { ...fault, lacks } : fault;
+}
+
+/** A field that a lie to a class lacks, although all true messages of its type have had it. */
+function missingField({ protocol, config, adversary }: World, said: Payload): string | undefined {
+  if (protocol.hasOpaqueState !== true || config.hasEarlierFaults === true) return undefined;
+  const { memory } = adversary as ByzantineAdversary;
+  const truths = memory.ofType(typeOf(said)).map(({ payload }) => payload as object);
+  return Object.keys(truths[0] ?? {}).find(
+    (name) => !(name in (said as object)) && truths.every((truth) => name in truth),
+  );
 }
 
 function idOf({ nodeIds }: World, { from }: PendingEvent): string {

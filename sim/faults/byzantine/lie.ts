@@ -1,6 +1,7 @@
 /** Performs one lie: finds a message in flight by its name and alters it. */
 import { contentHash, describeMessage, EventKind, eventIdentity } from '../../engine/index.ts';
 import { eventLabel, eventStem, findPending, noteHit } from '../../engine/index.ts';
+import { BORROWED_LIE, MALFORMED_LIE } from '../../engine/index.ts';
 import type { AnyMessage, Payload, PendingEvent, World } from '../../engine/index.ts';
 import type { LieFault } from '../fault.ts';
 import { findMessage } from '../effects/one-message.ts';
@@ -135,13 +136,16 @@ function opened(
   world: World,
   from: number,
   draft: Payload,
-  { lacks, spoils }: LieFault,
+  { lacks, spoils, borrowed }: LieFault,
   truth: Payload | null,
 ): Payload {
   const adversary = adversaryOf(world);
   const { openSignatures, ledger } = adversary;
+  const name = `the ${typeOf(draft)} of ${world.nodeIds[from]}`;
   if (lacks !== undefined) {
-    adversary.malformedLie = `the ${typeOf(draft)} of ${world.nodeIds[from]} without ${lacks}`;
+    adversary.doubtfulLie = { code: MALFORMED_LIE, text: `${name} without ${lacks}` };
+  } else if (borrowed === 'warns') {
+    adversary.doubtfulLie ??= { code: BORROWED_LIE, text: `${name} from another run` };
   }
   if (openSignatures === null) return draft;
   const lie = { ...openSignatures.opened(world, draft, keysOf(world, from)) } as Payload;

@@ -87,7 +87,7 @@ export class ByzantineAdversary implements Adversary {
   /** Null unless the nodes are classes. */
   openSignatures: OpenSignatures | null = null;
   ledger = new Ledger();
-  malformedLie: string | null = null;
+  doubtfulLie: Exclude<Adversary['doubtfulLie'], undefined> = null;
   /** The nodes and clients that have signed anything. */
   signers: readonly string[] = [];
   signsByFields: boolean;
@@ -151,7 +151,9 @@ export class ByzantineAdversary implements Adversary {
     this.memory.saw(event.from, event.payload);
     this.openSignatures?.saw(world, event.payload);
     if (world.protocol.hasOpaqueState && this.learnsLabels) {
-      this.labelsIn(world).saw(event.from, event.payload as Part);
+      // Early in a run, each author may have sent only one type, which then looks like its label.
+      const skipped = world.config.hasEarlierFaults === true ? [] : ['type'];
+      this.labelsIn(world).saw(event.from, event.payload as Part, skipped);
     }
     // In untimed order, only the search or a schedule injects lies.
     if (this.active.length === 0 || world.draws.strategy.order !== 'timed') return;
@@ -201,7 +203,7 @@ export class ByzantineAdversary implements Adversary {
     copy.memory = this.memory.fork();
     copy.openSignatures = this.openSignatures?.fork() ?? null;
     copy.ledger = this.ledger.fork();
-    copy.malformedLie = this.malformedLie;
+    copy.doubtfulLie = this.doubtfulLie;
     copy.signers = this.signers;
     copy.signsByFields = this.signsByFields;
     copy.learnsLabels = this.learnsLabels;

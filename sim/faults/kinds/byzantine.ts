@@ -124,6 +124,13 @@ export const byzantineKinds = {
               'With `instead`: the path of the evidence that it falsifies. A class that reacts ' +
                 'as to the true message gets the warning `spoiled-evidence-accepted`.',
             ),
+          borrowed: z
+            .enum(['fails', 'warns'])
+            .optional()
+            .describe(
+              'With `instead`: it holds a message from another run. With `warns`, a later ' +
+                'violation is only the warning `borrowed-lie`.',
+            ),
           late: duration.optional().describe('Delays the unchanged message by this time.'),
           silence: z.literal(true).optional().describe('Withholds the message.'),
         })
@@ -178,6 +185,7 @@ export const byzantineKinds = {
 function writeLie(fault: LieFault): object {
   const { message, how, field, add, value, instead, also, lacks, spoils, byUs, silence } = fault;
   const late = byUs === undefined ? undefined : formatDuration(byUs);
-  const all = { message, how, field, add, value, instead, also, lacks, spoils, late, silence };
+  const marks = { lacks, spoils, borrowed: fault.borrowed };
+  const all = { message, how, field, add, value, instead, also, ...marks, late, silence };
   return Object.fromEntries(Object.entries(all).filter(([, item]) => item !== undefined));
 }

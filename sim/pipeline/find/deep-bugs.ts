@@ -1,6 +1,8 @@
 /** Whether a test gets the parts of a search that aim at deep bugs: the read probe and outages. */
+import { PROGRESS_AFTER_LIES } from '../../faults/index.ts';
 import { catalogue as builtIns } from '../../load/registry/index.ts';
 import { draftOf, type Subject } from '../../load/run/index.ts';
+import { isStrictSince } from '../../reasons/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
 import { LINEARIZABLE, LONG_OUTAGE_US, type AboutWorld } from '../../search/index.ts';
 
@@ -26,6 +28,14 @@ export function totalOutagesOf({ scenario, catalogue }: Subject): AboutWorld['to
   if (stated !== undefined) return stated ? 'asked' : undefined;
   const isBuiltIn = catalogue.protocols.get(protocol) === builtIns.protocols.get(protocol);
   return isBuiltIn ? 'default' : undefined;
+}
+
+/**
+ * A class with cryptography in plain JavaScript may be right although such a lie breaks it. A test
+ * that was written before 0.13.0 has not known of those lies, so it must not start to fail.
+ */
+export function trustsBorrowedLies({ scenario: { strict, invariants = [] } }: Subject): boolean {
+  return isStrictSince(strict, '0.13.0') || invariants.includes(PROGRESS_AFTER_LIES);
 }
 
 export function isLengthStated(subject: Subject): boolean {

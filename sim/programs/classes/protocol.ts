@@ -57,6 +57,8 @@ export function classProtocol(code: ClassCode, probed: Probed): ClassProtocol {
     return observation;
   }
 
+  let hasUsedKey = false;
+
   function take(state: ClassState, input: Input, effects: Actions): void {
     const { $inputs: inputs } = state;
     // The run has gone on after an exception, as it does at a Byzantine node.
@@ -67,6 +69,7 @@ export function classProtocol(code: ClassCode, probed: Probed): ClassProtocol {
     const outputs = takeInput({ inputs, input, wall, steady, signer: effects });
     for (const output of outputs) perform(output, state, effects, steady);
     const { failure, live } = state.$inputs;
+    hasUsedKey ||= live?.process.instance.own.hasUsedKey === true;
     const stop = failure && live && stopAfterWrite(live, failure);
     if (stop !== null) {
       effects.log({ event: 'printed', context: { text: stop.text } });
@@ -131,6 +134,7 @@ export function classProtocol(code: ClassCode, probed: Probed): ClassProtocol {
     lacksVotes: decides && shape !== 'raft' && !('promised' in blank && 'accepted' in blank),
     packages: { evaluated: packageSizesOf(probed.files), shared: code.shared.packages },
     ignoredHook: probed.ignoredHook,
+    hasUsedKey: () => hasUsedKey,
     isRoutineTimer: ({ $inputs }, name, key) =>
       name === TICKS || $inputs.routineTimers.some((one) => one.name === name && one.key === key),
     factsAtEnd: (states) => [

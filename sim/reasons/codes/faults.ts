@@ -136,6 +136,16 @@ export const faultRows = {
     isAboutStep: true,
     since: '0.13.0',
   },
+  'borrowed-lie': {
+    message: [
+      'a correct node failed in {runs} of the runs, after a lie with a message from another run;',
+      'that is a bug if `host.sign` makes all signatures of your class, and `strict: 0.13.0` or a',
+      'later release then makes it a failure',
+    ],
+    isGap: false,
+    isAboutStep: true,
+    since: '0.14.0',
+  },
   'spoiled-evidence-accepted': {
     message: [
       'a correct node reacted to spoiled evidence exactly as to the truth in {runs} of the runs;',

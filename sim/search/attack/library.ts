@@ -1,5 +1,5 @@
 /** The true messages of a few scripted runs with other requests, from which attackers borrow. */
-import { keptContentHash, type Strategy } from '../../engine/index.ts';
+import { keptContentHash, type Strategy, type WithClassDetails } from '../../engine/index.ts';
 import { flattened, hasEvidence, kindOf, positionsOf, Shapes } from '../../faults/index.ts';
 import { holdsSignature, type Part } from '../../faults/index.ts';
 import type { SearchContext } from '../search-strategy.ts';
@@ -19,10 +19,12 @@ export interface Borrowed {
 
 export interface Library {
   /**
-   * Only those with a signature of `host.sign`. Others may hold signatures of the class's own,
-   * which would stay valid, although no correct node has made them in this run.
+   * Only those with a signature of `host.sign`, and none if the class uses keys of its own. Its own
+   * signatures would stay valid, although no correct node has made them in this run.
    */
   readonly messages: readonly Borrowed[];
+  /** What a violation after a lie made of one of them does. */
+  readonly borrowing: 'fails' | 'warns';
   readonly shapes: Shapes;
   /** The types of the messages that lead to a decision without faults, in their order. */
   readonly phases: readonly unknown[];
@@ -109,6 +111,10 @@ function collect(context: SearchContext, strategy: Strategy): Library {
   const catchUps = proofs.filter((type) => !usual.includes(type));
   const shapes = new Shapes();
   for (const { message } of messages.values()) shapes.add(message);
-  const signed = [...messages.values()].filter(({ message }) => holdsSignature(message));
-  return { messages: signed, shapes, phases: [...phases], proofs, catchUps };
+  const hasOwnKeys = (context.copy(0, strategy).protocol as WithClassDetails).hasUsedKey?.();
+  const signed = hasOwnKeys
+    ? []
+    : [...messages.values()].filter(({ message }) => holdsSignature(message));
+  const borrowing = scope.trustsBorrowedLies === true ? 'fails' : 'warns';
+  return { messages: signed, borrowing, shapes, phases: [...phases], proofs, catchUps };
 }

@@ -9,6 +9,9 @@ import type { Borrowed, Library } from './library.ts';
 /** A message of another type may fit in several positions. */
 const MOST_POSITIONS = 2;
 
+/** The lies that hold a part of a message from another run. */
+export const borrowedLies = new WeakSet<Part>();
+
 export class Rivals {
   private readonly library: Library;
   private readonly forger: Forger;
@@ -44,6 +47,7 @@ export class Rivals {
     const forged = borrowed.map((message) => withFalseEvidence(forger, message));
     const whole = borrowed.filter((_, i) => forged[i]?.length === 0);
     const all = [...dice.inAnyOrder(forged.flat()), ...dice.inAnyOrder(grafted), ...whole];
+    for (const lie of all) borrowedLies.add(lie);
     return [...new Map(all.map((one) => [contentHash(one), one])).values()];
   }
 

@@ -7,6 +7,7 @@ import { adversaryOf, flattened, SeenParts } from '../../faults/index.ts';
 import type { BehaviourName, Forger, Part } from '../../faults/index.ts';
 import type { Driver } from './driver.ts';
 import type { Library } from './library.ts';
+import { borrowedLies } from './rivals.ts';
 import type { Script, ScriptedOpponents } from './script.ts';
 import { sendLie, type Lie } from './tell.ts';
 
@@ -101,7 +102,8 @@ export abstract class ScriptedLies implements ScriptedOpponents {
     const { driver } = this;
     const { length } = driver.fresh;
     this.haveLied = true;
-    sendLie(driver, lie, from, to, said);
+    const marks = borrowedLies.has(said) && { borrowed: this.library.borrowing };
+    sendLie(driver, { ...lie, ...marks }, from, to, said);
     driver.perform(driver.fresh.splice(length, 1)[0]);
   }
 }

@@ -3,7 +3,7 @@ import type { Plain, Signature } from '../../engine/index.ts';
 import { nested, signedForReceiver, type LieFault, type Part } from '../../faults/index.ts';
 import type { Driver } from './driver.ts';
 
-export type Lie = Pick<LieFault, 'how' | 'message' | 'also' | 'lacks' | 'spoils'>;
+export type Lie = Pick<LieFault, 'how' | 'message' | 'also' | 'lacks' | 'spoils' | 'borrowed'>;
 
 /** Gives the message its own layout back, signs it and sends it. */
 export function sendLie(driver: Driver, lie: Lie, from: number, to: number, message: Part): void {

@@ -100,6 +100,7 @@ export const ofFaults: Advice = {
   'lies-unsigned': 'names no setting',
   'lies-unverified': 'names no setting',
   'malformed-lie': 'names no setting',
+  'borrowed-lie': 'names its cause',
   'spoiled-evidence-accepted': 'names no setting',
   'no-byzantine-fault': [
     fitting(

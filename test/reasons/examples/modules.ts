@@ -139,6 +139,10 @@ export const ofModules: Examples = {
     { ...OWN, ...withLie({}, { lacks: 'note' }) },
     own(claiming('signature', `note ?? (() => { throw new Error('no note'); })()`)),
   ),
+  'borrowed-lie': run(
+    { ...OWN, ...withLie({}, { borrowed: 'warns' }) },
+    own(claiming('signature', `note ?? (() => { throw new Error('no note'); })()`)),
+  ),
   'spoiled-evidence-accepted': run(
     { ...OWN, ...withLie(BAD_SEAL, { spoils: 'seal' }) },
     own(claiming('signature', 'true')),

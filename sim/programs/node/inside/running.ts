@@ -185,6 +185,8 @@ export interface Builtins {
   readonly sharedEntries: Map<string, Module>;
   /** The first hook into the loader that it has installed, and that was not called. */
   ignoredHook?: string;
+  /** It has signed, authenticated or encrypted something with a key. */
+  hasUsedKey?: true;
   /** It has used that cache, so it evaluates further packages itself, and they get its stubs. */
   mayStub: boolean;
   /** The packages that it has taken from the keeper. */

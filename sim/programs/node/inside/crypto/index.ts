@@ -195,3 +195,19 @@ for (const name of ['generatePrime', 'generatePrimeSync']) {
 for (const name of ['getHashes', 'getCiphers', 'getCurves', 'getCipherInfo']) {
   cryptoModule[name] = (...given: unknown[]) => real[name]?.(...given);
 }
+
+/** Only the holder of a key can make their results, so a Byzantine node must not reuse those. */
+const KEYED = [
+  [cryptoModule, ['createHmac', 'createSign', 'sign', 'createCipheriv', 'privateEncrypt']],
+  [subtle, ['sign', 'encrypt']],
+] as const;
+for (const [module, names] of KEYED) {
+  for (const name of names) {
+    module[name] = new Proxy(module[name] as Work, {
+      apply(work, self, given) {
+        running().own.hasUsedKey = true;
+        return Reflect.apply(work, self, given) as unknown;
+      },
+    });
+  }
+}

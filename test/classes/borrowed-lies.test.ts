@@ -1,0 +1,70 @@
+/** A lie from another run accuses no right class that has signatures of its own. */
+import { expect } from 'vitest';
+import { slow } from '../helpers/slow.ts';
+import { classProject } from './project.ts';
+
+const { search } = classProject();
+
+/** Each node approves one value for a slot, with a seal of its own. Three seals decide. */
+const sealing = (seal: string) => `
+  import { createHmac } from 'node:crypto';
+  const sealOf = (node, slot, value) => ${seal};
+  export default (host) => {
+    const [approved, seals, decisions] = [{}, {}, {}];
+    let next = 1;
+    const send = (to, body) => host.send(to, { ...body, signature: host.sign(body) });
+    function receive(from, { signature, ...body }) {
+      if (signature?.signer !== from || !host.verify(signature, body)) return;
+      const { type, slot, value, proof } = body;
+      if (type === 'Propose' && from === 'n1' && !(slot in approved)) {
+        approved[slot] = value;
+        send(from, { type: 'Approve', slot, value, proof: sealOf(host.id, slot, value) });
+      } else if (type === 'Approve' && proof === sealOf(from, slot, value)) {
+        const all = Object.assign((seals[slot + value] ??= {}), { [from]: proof });
+        if (Object.keys(all).length !== 3) return;
+        const joined = host.nodes.map((node) => all[node]).join();
+        for (const to of host.nodes) send(to, { type: 'Decide', slot, value, proof: joined });
+      } else if (type === 'Decide') {
+        const given = String(proof).split(',');
+        const valid = host.nodes.filter((node, i) => given[i] === sealOf(node, slot, value));
+        if (valid.length >= 3) decisions[slot] ??= value;
+      }
+    }
+    setInterval(() => {}, 1000);
+    const role = host.id === 'n1' ? 'primary' : 'backup';
+    function submit({ value }) {
+      if (role !== 'primary') return;
+      const proposal = { type: 'Propose', slot: next++, value: 'value ' + value };
+      for (const to of host.nodes) send(to, proposal);
+    }
+    return { receive, submit, observe: () => ({ decisions, role, view: 0, quorum: 3 }) };
+  };`;
+
+const BY_HMAC = sealing(`createHmac('sha256', node).update(slot + value).digest('hex')`);
+const BY_HAND = sealing(
+  `'s' + [...(node + slot + value)].reduce((sum, c) => (sum * 131 + c.charCodeAt(0)) % 1e12, 7)`,
+);
+const LYING = {
+  cluster_config: { nodes: 4 },
+  network_assumptions: { byzantine: ['n1'] },
+  bounds: { restarts: 0, repeats: 0 },
+};
+const FLAGS = ['-n40', '--strategy', 'attack', '--shrink-attempts', '1'];
+
+slow('a class that uses a key of node:crypto gets no such lie', async () => {
+  const { text } = await search(BY_HMAC, { ...LYING, strict: '0.13.0' }, FLAGS);
+  expect(text).toContain('no violation');
+  expect(text).not.toContain('another run');
+});
+
+slow('with cryptography in plain JavaScript, an older test only warns', async () => {
+  const { code, text } = await search(BY_HAND, LYING, FLAGS);
+  expect(code, text).toBe(0);
+  expect(text).toContain('after a lie with a message from another run');
+});
+
+slow('a newer test fails, and its report says that the lie was borrowed', async () => {
+  const { code, text } = await search(BY_HAND, { ...LYING, strict: '0.13.0' }, FLAGS);
+  expect(code, text).toBe(1);
+  expect(text).toContain('a lie has a message from another run');
+});
