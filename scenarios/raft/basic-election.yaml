@@ -9,6 +9,7 @@ description: >
 protocol: raft
 cluster_config: { nodes: 3, failure_tolerance: 1 }
 network_assumptions: { latency_ms: 5 }
+extra_faults: [cut-broadcast, torn-write, disk, clock] # A search also injects these.
 duration: 2s
 seed: 1
 shows: [leader elected]

@@ -10,6 +10,7 @@ options: { coordinator: n1, shards: [n2, n3], placement: { x: n2, y: n3 } }
 cluster_config: { nodes: 3 }
 network_assumptions: { latency_ms: 5 }
 disk: { sync_ms: 0 }
+extra_faults: [cut-broadcast] # A search also injects this.
 duration: 3s
 seed: 1
 schedule:
