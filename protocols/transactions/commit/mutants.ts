@@ -58,7 +58,7 @@ export const commitMutants: readonly RuleMutant<CommitRules>[] = [
     id: '2pc-indoubt-as-abort',
     description:
       'A coordinator with a slow disk assumes that writing the decision failed, and aborts.',
-    violates: [ATOMICITY],
+    violates: [ATOMICITY, DURABLE],
     needs: ['clients', 'disk'],
     minNodes: 2,
     sources: ['dotnet/orleans#10123'],
