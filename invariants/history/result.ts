@@ -1,5 +1,5 @@
 /** The result of a history checker: valid, invalid with a counterexample, or unknown. */
-import type { History, Value } from '../../sim/history/index.ts';
+import { alwaysContinue, type History, type Value } from '../../sim/history/index.ts';
 
 export type Verdict = 'valid' | 'invalid' | 'unknown';
 
@@ -82,7 +82,7 @@ export function budgetOf({
   configurations = defaultConfigurations,
   mayContinue,
 }: CheckOptions): Budget {
-  return { configurations, mayContinue: mayContinue ?? (() => true), isUntimed: !mayContinue };
+  return { configurations, mayContinue: mayContinue ?? alwaysContinue, isUntimed: !mayContinue };
 }
 
 /** Says why a search ended without a verdict. */

@@ -3,6 +3,7 @@ export { inLongForm, withMeanings } from './answers.ts';
 export type { ArrivalsConfig } from './arrivals.ts';
 export { dated } from './dated.ts';
 export { NO_VALID_ORDER, type History, type Operation } from './operation.ts';
+export { alwaysContinue } from './polling.ts';
 export { historyOf, Recorder, recorderOf, type Confirmed, type ClientHistory } from './recorder.ts';
 export { toJson } from './to-json.ts';
 export { toModelOperations } from './translate.ts';

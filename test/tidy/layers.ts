@@ -245,7 +245,11 @@ export const layers: readonly Layer[] = [
     ],
     packages: ['bullmq', 'esbuild', 'ioredis', 'zod'],
   },
-  { folder: 'sim/cli/terminal', may: sim('io package'), packages: ['commander'] },
+  {
+    folder: 'sim/cli/terminal',
+    may: [...sim('io package'), 'sim/history/polling.ts'],
+    packages: ['commander'],
+  },
   {
     folder: 'sim/cli',
     may: everything,

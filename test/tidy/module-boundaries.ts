@@ -23,6 +23,8 @@ const otherEntryPoints = [
   /^protocols\/.*(?:\/entry|\/panel|\.generated)\.ts$/,
   // The viewer tells a run by its steps, and `index.ts` would add Node's modules.
   /^sim\/report\/story\/steps\/index\.ts$/,
+  // The terminal loads no engine.
+  /^sim\/history\/polling\.ts$/,
   /^sim\/cli\/[^/]+\/command\.ts$/,
   /^sim\/programs\/(?:maelstrom|maelstrom\/adapter|replicas)\/entry\.ts$/,
   /^sim\/programs\/node\/(?:observe|bridge|inside\/http2\/hpack)\.ts$/,

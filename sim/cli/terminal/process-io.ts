@@ -1,6 +1,7 @@
 /** The streams, environment and signals of this process. */
 import { constants } from 'node:os';
-import { ExitCode, ProgressDisplay } from '../../support/io/index.ts';
+import { whileChecking } from '../../history/polling.ts';
+import { ExitCode, ProgressDisplay, signalPoll } from '../../support/io/index.ts';
 import { codeOf, maskSecrets, readOpen, writingProblem } from '../../support/io/index.ts';
 import type { Io } from './io.ts';
 
@@ -28,6 +29,15 @@ export function processIo(): Io {
     (stream: NodeJS.WriteStream, shown: (text: string) => string = maskSecrets) =>
     (text: string) =>
       display.interrupt(() => stream.write(shown(text)), /[^\n]$/.test(text.slice(-1)));
+  let received: NodeJS.Signals | null = null;
+  const poll = signalPoll(
+    () => received,
+    (signal) => {
+      display.end();
+      stderr.write('interrupted: the check of a history has not ended, so nothing more is saved\n');
+      process.exit(128 + constants.signals[signal]);
+    },
+  );
   return {
     env,
     out: { isTty: stdout.isTTY, columns: Math.max(stdout.columns ?? stderr.columns ?? 0, 60) },
@@ -58,10 +68,12 @@ export function processIo(): Io {
       function onSignal(signal: NodeJS.Signals) {
         // Without a listener, the next signal kills the process.
         stop();
+        received = signal;
         interrupted = 128 + constants.signals[signal];
         listener();
       }
       for (const signal of endings) process.on(signal, onSignal);
+      whileChecking(poll);
       return stop;
     },
     exit(code) {

@@ -54,3 +54,4 @@ export { leadsOutside, relativePath, writtenPath } from './paths.ts';
 export { NODE_BUILD } from './node-build.ts';
 export { isAlive, withFolderLock } from './folder-lock.ts';
 export { runnerTimeout, runningTest, startTestClock, type RunnerTimeout } from './running-test.ts';
+export { signalPoll } from './signal-watch.ts';
