@@ -68,7 +68,10 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
     ...slipGaps(tally),
     ...connectionWarnings(scenario, tally),
     ...(runsWithoutSaved > 0 && runsWithoutSaved === tally.runs ? [reason('no-saved', {})] : []),
-    ...(tally['updates-lost'] ? [reason('eventual-updates-lost', {})] : []),
+    // A store that never shows a write has the gap `history-writes-unread`.
+    ...(tally['updates-lost'] && tally['has-read-of-write']
+      ? [reason('eventual-updates-lost', {})]
+      : []),
     ...(tally['read-undefined'] ? [reason('history-read-without-value', {})] : []),
     ...(tally['orders-differ'] ? [reason('order-unstated', {})] : []),
     ...(isEarly ? [reason('exited-before-faults', { programs })] : []),

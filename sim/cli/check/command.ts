@@ -112,12 +112,15 @@ function checkOne({ file, read }: NamedHistory, flags: CheckFlags): Checked {
     if (initial === undefined && counterexample && hasUnwrittenZero(checked, counterexample))
       return { ...checked, hint: INITIAL_HINT };
     if (result.verdict !== 'valid') return checked;
-    const gaps: Reason[] = [];
     if (writeEvidence(read.history, initial) === 'unread') {
-      gaps.push(reason('history-writes-unread', {}, { generatedReads: false }));
+      return withGap(
+        checked,
+        reason('history-writes-unread', {}, { generatedReads: false }),
+        flags,
+      );
     }
-    if (hasLostRegister(checked, quiescentAt)) gaps.push(reason('eventual-updates-lost', {}));
-    return withGaps(checked, gaps, flags);
+    if (!hasLostRegister(checked, quiescentAt)) return checked;
+    return withGap(checked, reason('eventual-updates-lost', {}), flags);
   } catch (error) {
     if (error instanceof ConsistencyError) throw new UsageError(`--consistency ${error.message}`);
     throw error;
@@ -133,9 +136,8 @@ function hasLostRegister(
   return model.access !== undefined && hasLostUpdates(read.history, model, quiescentAt);
 }
 
-function withGaps(checked: Checked, warnings: readonly Reason[], { strict }: CheckFlags): Checked {
-  const gap = warnings.find((one) => isGap(one, parseStrict(strict)));
-  if (gap === undefined) return warnings.length === 0 ? checked : { ...checked, warnings };
+function withGap(checked: Checked, gap: Reason, { strict }: CheckFlags): Checked {
+  if (!isGap(gap, parseStrict(strict))) return { ...checked, warnings: [gap] };
   return { ...checked, result: { ...checked.result, verdict: 'unknown', exhausted: gap.message } };
 }
 
