@@ -7,6 +7,7 @@ export const NO_FINAL_READS = {
   phase: 'the run has no final reads',
   read: 'the history has no read',
   lateRead: 'no read came after quiescence',
+  secondRead: 'no key was read twice after quiescence',
   total: 'no read covers all accounts',
   drain: 'the run ended before the queue was drained',
   partition: 'a partition lasts',

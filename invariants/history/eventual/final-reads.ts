@@ -5,6 +5,7 @@ import { show, valueKey } from '../model.ts';
 import { DIVERGENCE } from '../names/anomaly.ts';
 import type { Finding } from './finding.ts';
 import { clientText } from '../explain.ts';
+import { NO_FINAL_READS } from '../undecided.ts';
 
 type Step = readonly [kind: string, key: string, value: Value];
 type Input = { readonly type: string; readonly key?: string; readonly ops?: readonly Step[] };
@@ -32,7 +33,7 @@ export function findDisagreement(history: History, quiescentAt: number): Finding
       return { name: DIVERGENCE, positions: [earlier.position, position], because: [because] };
     }
   }
-  return isCompared ? null : 'no key was read twice after quiescence';
+  return isCompared ? null : NO_FINAL_READS.secondRead;
 }
 
 function valuesIn({ input, output }: Operation): (readonly [key: string, value: Value])[] {

@@ -85,7 +85,7 @@ function modelCheckVerdict(result: ExhaustResult, isInterrupted: boolean): Verdi
   const { plan, violated, exploration, saved } = result;
   const { scenario } = plan.subject;
   const doubts = doubtsOf(result);
-  // The other warnings of an exhaustive search are no gaps.
+  // Beside these and `ofChecks`, no warning of an exhaustive search is a gap.
   const gaps = doubts.filter((one) => isGap(one, scenario.strict));
   const ofRules = doubts.filter((one) => !gaps.includes(one));
   if (violated !== null) {
@@ -122,12 +122,13 @@ function modelCheckVerdict(result: ExhaustResult, isInterrupted: boolean): Verdi
   const invariants = [...plan.notAsked, ...timed];
   const forgotten =
     plan.unhashed.length > 0 ? [reason('monitor-without-hash', { invariants: plan.unhashed })] : [];
+  const unlisted = unlistedGaps(scenario, plan.subject.prepare(plan.seed).world.unlisted ?? []);
+  const ofChecks = [...forgotten, ...unlisted];
   const warnings = [
     ...ofRules,
-    ...forgotten.filter((one) => !isGap(one, scenario.strict)),
+    ...ofChecks.filter((one) => !isGap(one, scenario.strict)),
     ...initialWarnings(scenario),
     ...unusedKeyWarnings(scenario),
-    ...unlistedGaps(scenario, plan.subject.prepare(plan.seed).world.unlisted ?? []),
     ...unmetNeeds(scenario),
     ...unsoughtShows(scenario),
     ...knownStateWarnings(scenario, result.knownEntries),
@@ -139,7 +140,7 @@ function modelCheckVerdict(result: ExhaustResult, isInterrupted: boolean): Verdi
       ...goals.map((one) => withKinds(one, scenario, plan.subject.catalogue)),
       ...reasons,
       ...gaps,
-      ...forgotten.filter((one) => isGap(one, scenario.strict)),
+      ...ofChecks.filter((one) => isGap(one, scenario.strict)),
     ],
     warnings,
     isInterrupted,

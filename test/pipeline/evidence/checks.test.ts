@@ -1,5 +1,7 @@
 /** The tally of checks, and the gaps of those that are off, undecided or blind. The seed is 1. */
 import { expect, test } from 'vitest';
+import { findDisagreement } from '../../../invariants/history/eventual/final-reads.ts';
+import { undecidedFacts } from '../../../invariants/history/index.ts';
 import { NotSimulatedError, runFact, tallyOf, type Tally } from '../../../sim/engine/index.ts';
 import { coveredBy, warningsOf, type Covered } from '../../../sim/evidence/index.ts';
 import { changed, subject } from '../../../sim/load/run/index.ts';
@@ -14,7 +16,6 @@ import { slow } from '../../helpers/slow.ts';
 import { APP, RAFT, run, schism, verdictOf, type Example } from '../../reasons/example.ts';
 import { causalStore, listing, slipping } from '../../reasons/examples/checks.ts';
 import { ALONE, own } from '../../reasons/examples/modules.ts';
-import { tickets } from '../table/sources.ts';
 import { cellOf, gapsOf } from '../table/results.ts';
 
 const root = temporaryFolder();
@@ -122,10 +123,29 @@ slow('the lines of the remedy close the gap of a list', async () => {
   expect(await cell(listing({ ...fields, invariants }))).toBe('passed');
 });
 
-slow('an exhaustive search has that gap too', async () => {
-  const scenario = { ...ALONE, invariants: ['tickets/limited'] };
-  const example = schism('search --strategy exhaustive', scenario, own(tickets('right')));
-  expect(await cell(example)).toContain('defaults-unchecked');
+slow.each([
+  ['0.13.0', 'passed'],
+  ['0.14.0', 'inconclusive'],
+])('an exhaustive search has that gap too: under strict %s it is %s', async (strict, outcome) => {
+  const source = `export const protocol = {
+      name: 'own', durable: [], takesPuts: false, onMessage: {}, onRequest() {},
+      start: (_durable, _options, effects) => (effects.setTimer('go', 10, 20), { hasFired: false }),
+      onTimer: { go: (state) => void (state.hasFired = true) },
+      observe: () => ({ log: null }),
+    };
+    export const invariants = { right: () => true, wrong: ([state]) => !state.hasFired };`;
+  const scenario = { ...ALONE, invariants: ['nodes/right'], strict };
+  const example = schism('search --strategy exhaustive', scenario, own(source));
+  expect(await cell(example)).toBe(`${outcome} defaults-unchecked`);
+});
+
+test('too few final reads are no checker that gives up', () => {
+  const read = { client: 'c1', input: { type: 'read', key: 'x' }, output: 1 };
+  const why = findDisagreement([{ ...read, outcome: 'ok', invokedAt: 1, completedAt: 2 }], 0);
+  const invariant = 'history/eventual';
+  expect(undecidedFacts(invariant, why as string)).toEqual([
+    runFact('check-outcome', { invariant, outcome: 'lacks', cause: 'final-reads' }),
+  ]);
 });
 
 test('a list for a built-in protocol is no gap, and one that Schism has written has none', () => {
