@@ -1,10 +1,10 @@
 /** The table of the nodes to which each fault applies. */
 import { faultKinds, mayHave, targetOf, writableKinds } from '../../sim/faults/index.ts';
-import type { Fault, Subject, Target } from '../../sim/faults/index.ts';
+import type { Fault, FaultedNodes, Target } from '../../sim/faults/index.ts';
 import { diskProblems } from '../../sim/faults/kinds/disks.ts';
 import { table } from './markdown.ts';
 
-const TYPES: Readonly<Record<Subject['type'], string>> = {
+const TYPES: Readonly<Record<FaultedNodes['type'], string>> = {
   protocol: 'protocol',
   class: 'class',
   compiled: 'WebAssembly',
@@ -26,7 +26,7 @@ export function faultTargets(): string {
   const byTarget = new Map<Target, string[]>();
   for (const [name, fault] of faults)
     byTarget.set(targetOf(fault), [...(byTarget.get(targetOf(fault)) ?? []), name]);
-  const types = Object.keys(TYPES) as Subject['type'][];
+  const types = Object.keys(TYPES) as FaultedNodes['type'][];
   const rows = [...byTarget].map(([target, names]) => [
     names.join(', '),
     ...types.map((type) => cell(type, target)),
@@ -38,7 +38,7 @@ export function faultTargets(): string {
   return `${intro}\n\n${table(['fault', ...Object.values(TYPES), 'it needs'], rows)}`;
 }
 
-function cell(type: Subject['type'], target: Target): string {
+function cell(type: FaultedNodes['type'], target: Target): string {
   if (!mayHave({ type, isFifo: false }, target)) return 'no';
   // Maelstrom's network has no such links.
   return type === 'maelstrom' || mayHave({ type, isFifo: true }, target) ? 'yes' : 'without `fifo`';

@@ -1,7 +1,7 @@
 /** Counts the faults of a run: which were injected, and which of those have hit something. */
 import { addFact, runFact, type FaultAction, type Tally, type World } from '../engine/index.ts';
 import { familyOf, isArming, mayHave, outcomesOfFaults, rowOf, targetOf } from '../faults/index.ts';
-import type { Fault, Subject } from '../faults/index.ts';
+import type { Fault, FaultedNodes } from '../faults/index.ts';
 import {
   classKind,
   faultOf,
@@ -35,7 +35,7 @@ export function tallyFaults(of: WithNodes, world: World, tally: Tally): void {
 }
 
 /** A fault without this fact, such as a crash, has hit something by being injected. */
-function tallyEffect(fault: Fault, hasHit: boolean, subject: Subject, tally: Tally): void {
+function tallyEffect(fault: Fault, hasHit: boolean, subject: FaultedNodes, tally: Tally): void {
   const { kind } = fault;
   const row = rowOf(kind);
   if (row === undefined) return;

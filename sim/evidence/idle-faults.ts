@@ -2,7 +2,7 @@
 import { hasFact, recordsIn, type Tally } from '../engine/index.ts';
 import { mayHave, modelNamesOf, ordinaryFaults, planParts, processParts } from '../faults/index.ts';
 import { rowOf, targetOf, typicalFaultOf } from '../faults/index.ts';
-import type { Fault, Subject, Target } from '../faults/index.ts';
+import type { Fault, FaultedNodes, Target } from '../faults/index.ts';
 import { reason, type Reason } from '../reasons/index.ts';
 import { faultOf, faultModelOf, namedKindsOf, scheduledFaults } from '../scenario/index.ts';
 import { faultSubjectOf, type Scenario } from '../scenario/index.ts';
@@ -70,7 +70,7 @@ function effectsIn(tally: Readonly<Tally>): Effect[] {
   return [...recorded, ...others.map((kind) => ({ kind, problem: '', hasHit: true }))];
 }
 
-function substituteFor(target: Target, subject: Subject) {
+function substituteFor(target: Target, subject: FaultedNodes) {
   const substitute = (subject.type === 'programs' && target.ofPrograms) || target.instead;
   return { instead: substitute?.kinds ?? [], purpose: substitute?.purpose ?? '' };
 }

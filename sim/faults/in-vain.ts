@@ -2,7 +2,7 @@
 import type { FaultAction, World } from '../engine/index.ts';
 import type { Fault } from './fault.ts';
 import { faultText, rowOf, targetOf } from './kinds/table.ts';
-import { mayHave, type Subject } from './targets.ts';
+import { mayHave, type FaultedNodes } from './targets.ts';
 
 /** Like `faultText`, for the world's latest fault. */
 export function textOfEffect(world: World, done: FaultAction): string | null {
@@ -26,7 +26,7 @@ function hasJustDamaged({ hits, eventIndex }: World): boolean {
 }
 
 /** A world does not tell Maelstrom nodes from other programs. */
-function subjectIn({ protocol, keepsOrder: isFifo }: World): Subject {
+function subjectIn({ protocol, keepsOrder: isFifo }: World): FaultedNodes {
   if (protocol.kernel !== undefined) return { type: 'programs', isFifo };
   if (protocol.hasOpaqueState === true) return { type: 'class', isFifo };
   return { type: protocol.strictFifo === true ? 'compiled' : 'protocol', isFifo };

@@ -5,7 +5,7 @@ const nodeTypes = ['protocol', 'class', 'compiled', 'programs', 'maelstrom'] as 
 type NodeType = (typeof nodeTypes)[number];
 
 /** The nodes of a test. */
-export interface Subject {
+export interface FaultedNodes {
   readonly type: NodeType;
   /** Its links deliver in the order of sending. */
   readonly isFifo: boolean;
@@ -151,6 +151,6 @@ export const targets = {
 export type TargetName = keyof typeof targets;
 
 /** False if no code of these nodes could give a fault this target. */
-export function mayHave({ type, isFifo }: Subject, { of, notOnFifo }: Target): boolean {
+export function mayHave({ type, isFifo }: FaultedNodes, { of, notOnFifo }: Target): boolean {
   return (of?.includes(type) ?? true) && !(isFifo && notOnFifo?.includes(type) === true);
 }

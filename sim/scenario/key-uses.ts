@@ -1,5 +1,5 @@
 /** For which kinds of nodes each key of a scenario has an effect. */
-import type { Subject } from '../faults/index.ts';
+import type { FaultedNodes } from '../faults/index.ts';
 import { MODULE_PATH } from '../support/values/index.ts';
 import { mayLie } from './byzantine.ts';
 import { CLIENT } from './phases.ts';
@@ -163,7 +163,7 @@ function kindOf({ maelstrom, adapter_workload, programs, protocol }: Scenario): 
   return MODULE_PATH.test(protocol) ? 'module' : 'built-in';
 }
 
-const NODE_TYPES: Readonly<Record<KindOfNodes, Subject['type']>> = {
+const NODE_TYPES: Readonly<Record<KindOfNodes, FaultedNodes['type']>> = {
   'built-in': 'protocol',
   module: 'protocol',
   class: 'class',
@@ -174,7 +174,7 @@ const NODE_TYPES: Readonly<Record<KindOfNodes, Subject['type']>> = {
 };
 
 /** The nodes as faults see them. Only its code tells a class from a protocol's module. */
-export function faultSubjectOf(scenario: Scenario, isClass: boolean): Subject {
+export function faultSubjectOf(scenario: Scenario, isClass: boolean): FaultedNodes {
   const type = isClass ? 'class' : NODE_TYPES[kindOf(scenario)];
   return { type, isFifo: scenario.network_assumptions.fifo };
 }

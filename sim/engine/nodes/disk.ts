@@ -185,19 +185,22 @@ export class Disk {
 
   /**
    * Applies a crash to the disk. `choose` picks the result of a torn write or of corruption. `tear`
-   * lets a protocol define how its writes tear. Returns the effects that faults of the disk had.
+   * lets a protocol define how its writes tear. `onEffect` hears what the disk's faults did.
    */
-  crash(choose: (bound: number) => number, tear?: () => object | undefined): Mark['effect'][] {
-    const effects: Mark['effect'][] = this.believed === null ? [] : ['lying-fsync'];
-    if (this.faults.tornWrite && this.tear(choose, tear?.())) effects.push('torn-write');
+  crash(
+    choose: (bound: number) => number,
+    tear?: () => object | undefined,
+    onEffect?: (effect: Mark['effect']) => void,
+  ): void {
+    if (this.believed !== null) onEffect?.('lying-fsync');
+    if (this.faults.tornWrite && this.tear(choose, tear?.())) onEffect?.('torn-write');
     // What faked syncs have acknowledged is lost, so the damage is to what remains.
     this.believed = null;
-    if (this.faults.corruptEntry && this.changes(() => this.damage(choose))) effects.push('damage');
+    if (this.faults.corruptEntry && this.changes(() => this.damage(choose))) onEffect?.('damage');
     this.faults.tornWrite = false;
     this.faults.corruptEntry = false;
     this.writes = [];
     this.syncing = 0;
-    return effects;
   }
 
   /** Whether a process that starts would read something else after the action than before. */

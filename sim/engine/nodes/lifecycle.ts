@@ -19,10 +19,8 @@ export function crash(world: World, index: number): boolean {
   const choose = (bound: number) => world.draws.draw(stream, world.now, bound);
   const { disk, state } = node;
   world.nodeActions.losePower(node);
-  const effects = disk.crash(choose, () =>
-    world.protocol.tear?.(state as object, disk.writes[0]?.fields ?? null, choose),
-  );
-  for (const effect of effects) noteHit(world, effect, node.id);
+  const tear = () => world.protocol.tear?.(state as object, disk.writes[0]?.fields ?? null, choose);
+  disk.crash(choose, tear, (effect) => noteHit(world, effect, node.id));
   stop(world, node);
   return true;
 }

@@ -1,11 +1,11 @@
 /** The columns of the table: each kind of node, with each transport that changes what faults do. */
 import { execFileSync } from 'node:child_process';
 import { join, relative } from 'node:path';
-import type { Subject } from '../../../sim/faults/index.ts';
+import type { FaultedNodes } from '../../../sim/faults/index.ts';
 import { machineBehaviours } from '../../../sim/scenario/schema/machine.ts';
 import type { Usual } from './symptoms.ts';
 
-export interface Column extends Subject, Usual {
+export interface Column extends FaultedNodes, Usual {
   /** Its keys of a scenario in the folder `witnesses`. `folder` is for what it has to compile. */
   readonly keys: (folder: string) => object;
   /** After a fault, TCP waits for its next retransmission. */
