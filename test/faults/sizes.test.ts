@@ -1,7 +1,7 @@
 /** Placeholders, random shapes and random plans in clusters of every small size, odd or even. */
 import { describe, expect, test } from 'vitest';
 import { decidersOf, drawPlan, ordinaryFaults, Plan, shuffled } from '../../sim/faults/index.ts';
-import { planParts, processParts, randomPartitions } from '../../sim/faults/index.ts';
+import { familyOf, planParts, processParts, randomPartitions } from '../../sim/faults/index.ts';
 import { namesOf, resolve } from '../../sim/faults/nodes.ts';
 import { echoWorld, inject, openLinks, runUntil } from '../helpers/worlds/echo.ts';
 import { everyOutcome, range } from '../models/property.ts';
@@ -89,8 +89,11 @@ test.each([1, 999_999, 1_000_000, 7_300_001])(
         .map(({ atUs }) => Math.floor(atUs / 1e6))
         .slice(0, Math.floor(healAtUs / 1e6));
       expect(whole).toEqual(range(0, Math.floor(healAtUs / 1e6) - 1));
-      for (const { atUs, forUs = 0 } of own) {
-        expect(forUs).toBeGreaterThanOrEqual(Math.min(leastUs, healAtUs - atUs));
+      for (const [i, { atUs, forUs = 0 }] of own.entries()) {
+        // A repeat of a link fault ends with the one that is in force.
+        const ends = own.slice(0, i).map((earlier) => earlier.atUs + (earlier.forUs ?? 0));
+        const isJoined = familyOf(fault.kind) === 'messages' && ends.includes(atUs + forUs);
+        expect(forUs).toBeGreaterThanOrEqual(isJoined ? 0 : Math.min(leastUs, healAtUs - atUs));
         expect(forUs).toBeLessThanOrEqual(Math.min(mostUs, healAtUs - atUs));
       }
     }

@@ -9,6 +9,7 @@ import { searchOf } from '../../sim/pipeline/index.ts';
 import { defaultPortfolio, explore, only, type Portfolio } from '../../sim/search/index.ts';
 import { extraFaults } from '../../sim/search/strategies/extra-faults.ts';
 import { runScenario } from '../../sim/trace/index.ts';
+import { classProject } from '../classes/project.ts';
 import { slow } from '../helpers/slow.ts';
 
 const THREE = { cluster_config: { nodes: 3 } };
@@ -80,6 +81,26 @@ function stamping(isRight: boolean) {
   return { protocol, invariants: { 'stamps rise': rise } };
 }
 
+/** Each node counts on its disk, and announces each number. The wrong one ignores a failed write. */
+const numbering = (onFailure: string) => `
+  export default (host) => {
+    let number = host.disk.read() ?? 0;
+    const seen = { last: {}, repeats: 0 };
+    setInterval(() => {
+      try {
+        host.disk.writeSync(++number);
+      } catch {
+        ${onFailure}
+      }
+      for (const peer of host.peers) host.send(peer, { type: 'Id', number, id: Math.random() });
+    }, 50);
+    function receive(from, { number, id }) {
+      if ((seen.last[from + ' ' + number] ??= id) !== id) seen.repeats++;
+    }
+    return { receive, observe: () => ({ repeats: seen.repeats }) };
+  };
+  export const invariants = { unique: (nodes) => nodes.every(({ repeats }) => !repeats) };`;
+
 const own = (keys: object, module: Record<string, unknown>) =>
   subject({ protocol: './own.ts', ...THREE, ...keys }, module);
 
@@ -115,11 +136,23 @@ test.each([
   expect(world.nodes.slice(1).map(({ state }) => (state as Hearing).decision)).toEqual(decisions);
 });
 
-test.each([[{}], [{ faults: ['crash'], duration: '2s' }]])('clocks go back with %j', (keys) => {
+slow.each([[{}], [{ faults: ['crash'], duration: '2s' }]])('clocks go back with %j', (keys) => {
   const asked = { ...keys, extra_faults: ['clock'] };
   expect(searched(own(keys, stamping(false)), 60)).toEqual(PASSES);
   expect(searched(own(asked, stamping(false)), 60).violated).toBe('nodes/stamps-rise');
   expect(searched(own(asked, stamping(true)), 60)).toEqual(PASSES);
+});
+
+const project = classProject();
+
+slow.each([
+  ['', 1],
+  ['return;', 0],
+])('a class that does %j after a failed write exits with %i', async (onFailure, exitCode) => {
+  const flags = ['-n30', '--strategy', 'extra-faults', '--shrink-attempts', '1'];
+  const keys = { ...THREE, extra_faults: ['disk'] };
+  const { code, text } = await project.search(numbering(onFailure), keys, flags);
+  expect(code, text).toBe(exitCode);
 });
 
 test('an extra kind that hits nothing is a gap', () => {

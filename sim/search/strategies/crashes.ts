@@ -54,7 +54,7 @@ export const crashes: SearchStrategy = {
         perform(world, crashOf(world, node, context.scope));
         pass(world, rng.below(MOST_EVENTS));
         const isBack = i + 1 < count || rng.below(LAST_RESTARTS_ONE_IN) === 0;
-        if (isBack) perform(world, { kind: 'restart', nodes: [world.nodeIds[node] as string] });
+        if (isBack) perform(world, { kind: 'restart', nodes: world.nodeIds.slice(node, node + 1) });
       }
       const faultFree = faultFreeAfter(world.counters.events);
       endWithoutFaults(world, context.scope);

@@ -5,7 +5,7 @@
 import { endSearchFaults, run, timed, type FaultAction, type World } from '../../engine/index.ts';
 import { drawKinds, endsProcess, entriesOf, FAULTY_SHARE, limitsOf } from '../../faults/index.ts';
 import { pick, resolveNodes, scheduleTimed, withinLimits } from '../../faults/index.ts';
-import type { Draw, ExtraFault, FaultName, TimedFault } from '../../faults/index.ts';
+import type { Draw, ExtraFault, FaultDraft, FaultName, TimedFault } from '../../faults/index.ts';
 import { isLeaderless } from '../bounds.ts';
 import { latestBroadcast } from '../crash.ts';
 import { phasesRunner } from '../phases/index.ts';
@@ -144,8 +144,14 @@ class Run {
     const victim = aimsAtWrite && writer() >= 0 ? writer() : (leader ?? draw(nodeIds.length));
     const who = victim + nodeIds.length * draw(0x1_0000);
     const nowUs = world.now - world.readyAt;
-    const drawn = entriesOf({ kind, who, atUs: 0, forUs: this.lengthUs() }, nodeIds, nodeIds);
-    const entries = drawn.map((entry) => ({ ...entry, atUs: nowUs + entry.atUs }));
+    const forUs = this.lengthUs();
+    const drafts: FaultDraft[] = [{ kind, who, atUs: 0, forUs }];
+    // Only a restart shows that a write has failed, or that a stored time lies in the future.
+    if (!endsProcess(kind) && this.context.scope.crashes > 0 && draw(2) === 0)
+      drafts.push({ kind: 'crash', who, atUs: 1 + draw(forUs), forUs: this.lengthUs() });
+    const entries = drafts
+      .flatMap((draft) => entriesOf(draft, nodeIds, nodeIds))
+      .map((entry) => ({ ...entry, atUs: nowUs + entry.atUs }));
     const limits = limitsOf(world.config, world.clients.length > 0);
     if (world.violation !== null) return;
     for (const entry of withinLimits(entries, limits, this.entries)) {

@@ -204,9 +204,9 @@ const KEYED = [
 for (const [module, names] of KEYED) {
   for (const name of names) {
     module[name] = new Proxy(module[name] as Work, {
-      apply(work, self, given) {
+      apply(work, self, given: unknown[]) {
         running().own.hasUsedKey = true;
-        return Reflect.apply(work, self, given) as unknown;
+        return work.apply(self, given);
       },
     });
   }
