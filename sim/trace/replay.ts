@@ -299,12 +299,25 @@ function compareEnd(trace: Trace, world: World): Divergence | null {
   const actual = own(world.violation);
   if (same(withoutWording(world.violation), withoutWording(footer.violation))) return null;
   if (isRenamed(world.violation, footer.violation)) return null;
+  if (hasOtherCounterexample(world.violation, trace)) return null;
   // Earlier releases dated the violation of a history by the event at which they noticed it.
   const noticed = world.violation && { ...world.violation, event: world.eventIndex, at: world.now };
   if (same(withoutWording(noticed), withoutWording(footer.violation))) return null;
   if (actual === null && ruleElsewhere(trace, world)) return null;
   const list = describeDifferences(differences(footer.violation, actual), 'trace', 'run');
   return differs(events.length, `the verdict differs: ${list.join('; ')}`);
+}
+
+const UP_TO_0_13 = /^0\.(?:\d|1[0-3])\./;
+
+/**
+ * Up to version 0.13.0, a run spent more work on minimizing the counterexample of a history. So the
+ * same violation may now list other operations, and have the date of another one.
+ */
+function hasOtherCounterexample(actual: Violation | null, { header, footer }: Trace): boolean {
+  const recorded = footer?.violation;
+  if (recorded?.operations === undefined || actual?.invariant !== recorded.invariant) return false;
+  return UP_TO_0_13.test(header.engine);
 }
 
 /** Another version may word the same violation differently. */

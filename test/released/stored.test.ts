@@ -40,6 +40,7 @@ slow.each([
   ['3513c496/gateway.msgpack', 8, '5a84091e8bba7fc9', 'programs/no-uncaught-error'],
   ['3513c496/listener.msgpack', 5, 'fed22b2936a14300', 'programs/no-uncaught-error'],
   ['histories-0.13.0/lost-counter.msgpack', 0, 'a4c10fede68cc15d', null],
+  ['histories-0.13.0/lost-add.msgpack', 221, '0c75d6eddbf6ac9e', 'history/sequential'],
   ['checks-0.13.0/cas.msgpack', 31, '33e940fbef4ed6e6', null],
   ['checks-0.13.0/invented.msgpack', 31, '732248f66e3a3308', null],
   ['checks-0.13.0/echo.msgpack', 3, 'ecf9ab78563fd5c2', 'maelstrom/echo'],
