@@ -68,3 +68,9 @@ slow('a newer test fails, and its report says that the lie was borrowed', async 
   expect(code, text).toBe(1);
   expect(text).toContain('a lie has a message from another run');
 });
+
+slow('an older test that expects the violation still finds it', async () => {
+  const { code, text } = await search(BY_HAND, { ...LYING, expect: 'violates' }, FLAGS);
+  expect(code, text).toBe(0);
+  expect(text).toContain('a lie has a message from another run');
+});

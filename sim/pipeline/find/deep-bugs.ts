@@ -1,9 +1,10 @@
 /** Whether a test gets the parts of a search that aim at deep bugs: the read probe and outages. */
+import { wantsViolation } from '../../evidence/index.ts';
 import { PROGRESS_AFTER_LIES } from '../../faults/index.ts';
 import { catalogue as builtIns } from '../../load/registry/index.ts';
 import { draftOf, type Subject } from '../../load/run/index.ts';
 import { isStrictSince } from '../../reasons/index.ts';
-import { nodeKindOf } from '../../scenario/index.ts';
+import { expectationOf, nodeKindOf } from '../../scenario/index.ts';
 import { LINEARIZABLE, LONG_OUTAGE_US, type AboutWorld } from '../../search/index.ts';
 
 /**
@@ -32,9 +33,12 @@ export function totalOutagesOf({ scenario, catalogue }: Subject): AboutWorld['to
 
 /**
  * A class with cryptography in plain JavaScript may be right although such a lie breaks it. A test
- * that was written before 0.13.0 has not known of those lies, so it must not start to fail.
+ * that was written before 0.13.0 has not known of those lies, so it must not start to fail. One
+ * that expects a violation may depend on such a lie.
  */
-export function trustsBorrowedLies({ scenario: { strict, invariants = [] } }: Subject): boolean {
+export function trustsBorrowedLies({ scenario }: Subject): boolean {
+  const { strict, invariants = [] } = scenario;
+  if (wantsViolation(expectationOf(scenario))) return true;
   return isStrictSince(strict, '0.13.0') || invariants.includes(PROGRESS_AFTER_LIES);
 }
 
