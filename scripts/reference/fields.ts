@@ -60,6 +60,8 @@ function partsOf(
   if (typeof schema !== 'object' || seen.has(schema)) return [];
   seen.add(schema);
   const { $ref = '', allOf = [], anyOf = [], oneOf = [], items, additionalProperties } = schema;
+  // The fields inside a wrapper are those of the scenario, which have their own sections.
+  if ($ref.endsWith('/Wrapped')) return [schema];
   const named = root.definitions?.[$ref.replace('#/definitions/', '')];
   const parts = [named, ...allOf, ...anyOf, ...oneOf, items, additionalProperties];
   return [schema, ...parts.flatMap((part) => partsOf(part, root, seen))];

@@ -126,9 +126,8 @@ class Validator {
   }
 
   private definition(reference: string): Schema {
-    if (reference === '#') return this.root;
-    const definitions = this.root['definitions'] as { readonly [name: string]: Schema };
-    const found = definitions[reference.replace('#/definitions/', '')];
+    let found: Schema | undefined = this.root;
+    for (const key of reference.split('/').slice(1)) found = found?.[key] as Schema | undefined;
     if (found === undefined) throw new Error(`nothing is defined as ${reference}`);
     return found;
   }

@@ -22,6 +22,7 @@ function undescribed(node: unknown, at: string): string[] {
   const found = Object.entries(node).flatMap(([key, value]) => undescribed(value, `${at}/${key}`));
   const { properties } = node as { properties?: Readonly<Record<string, Json>> };
   for (const [name, property] of Object.entries(properties ?? {})) {
+    if (at.endsWith('/Wrapped')) continue;
     if (at.endsWith('/if') || name === 'options' || at.endsWith('/then')) continue;
     if (typeof property['description'] === 'string') continue;
     const [inner] = (property['allOf'] as readonly Json[] | undefined) ?? [];
@@ -73,6 +74,18 @@ test('the schema for editors refuses what the loader refuses by shape', () => {
   ];
   for (const scenario of wrong)
     expect(validate(schema, scenario), JSON.stringify(scenario)).not.toEqual([]);
+});
+
+test('editors require no key beside `compose` or inside a wrapper, and check the others', () => {
+  const parameters = { cluster_config: { nodes: 3 } };
+  expect(validate(schema, { compose: './compose.yaml' })).toEqual([]);
+  expect(validate(schema, { problem_type: 'consensus', parameters })).toEqual([]);
+  const wrong = [
+    { cluster_config: { nodes: 0 } },
+    { fautls: [] },
+    { protocol: 'raft', options: { election_timeout: [1, 2] } },
+  ];
+  for (const inner of wrong) expect(validate(schema, { parameters: inner })).not.toEqual([]);
 });
 
 test('an unquoted {leader}, which YAML reads as a mapping, is fine for editors, too', () => {

@@ -7,7 +7,7 @@ import { moduleNamedIn, type Correction, type Prepared } from '../../scenario/in
 import { momentOf, seedText, snapshotEvery, whenText } from '../../trace/index.ts';
 import type { Divergence, Moment, Trace } from '../../trace/index.ts';
 import { ExitCode, UsageError, type Session } from '../terminal/index.ts';
-import { correctionsJson, noteEarlierBugs, unrestoredText } from './corrections.ts';
+import { asUndoneIn, correctionsJson, noteEarlierBugs, unrestoredText } from './corrections.ts';
 import { inspect } from './inspect.ts';
 import { lenient, storyRow } from './lenient.ts';
 import { noteStoredScenario } from './stored-scenario.ts';
@@ -52,7 +52,8 @@ export async function replayCommand(
     if (flags.json !== true) session.io.print(`${path} · ${seedText(trace)}\n`);
     if (flags.lenient === true) return await lenient(path, trace, subject, flags, session);
     noteStoredScenario(path, trace, [], session);
-    const corrections = correctionsSince(storedTrace(trace), subject);
+    const entry = subject.catalogue.protocols.get(subject.scenario.protocol);
+    const corrections = asUndoneIn(entry, correctionsSince(storedTrace(trace), subject));
     noteEarlierBugs(header, corrections, session);
     const replayed = await watched(path, trace, prepared, flags, session, inspection?.observers);
     return strict(path, trace, isWhole, prepared, flags, session, {
@@ -126,7 +127,10 @@ function strict(
     io.print(`${seedText(trace)} · the first ${count(events, 'event')} are the same\n`);
     if (other !== null) io.print(`since the trace was recorded:\n  ${other.lines.join('\n  ')}\n`);
     if (nodeBuilds !== undefined) io.print(nodeBuildsText(nodeBuilds));
-    io.print(unrestoredText(trace.header, corrections) ?? likelyCause(trace));
+    const unrestored = unrestoredText(trace.header, corrections);
+    // A module's own code may have changed too.
+    const isOwn = moduleNamedIn(trace.header.scenario.text) !== null;
+    io.print((unrestored ?? '') + (unrestored === null || isOwn ? likelyCause(trace) : ''));
     if (trace.footer?.violation) io.print(lenientHint);
   } else {
     const all = isAll

@@ -1,9 +1,19 @@
 /** Tells which bugs of a built-in protocol were corrected after a trace was recorded. */
-import type { Correction } from '../../scenario/index.ts';
+import { classKind, type Correction, type ProtocolEntry } from '../../scenario/index.ts';
 import { noteText } from '../../support/io/index.ts';
 import { printable } from '../../support/values/index.ts';
 import type { TraceHeader } from '../../trace/index.ts';
 import type { Session } from '../terminal/index.ts';
+
+/** A module that builds on a built-in protocol has its corrections, but no mutant to undo one. */
+export function asUndoneIn(
+  entry: ProtocolEntry | undefined,
+  corrections: readonly Correction[],
+): readonly Correction[] {
+  if (entry === undefined || entry.mutants.length > 0 || entry.nodeKind === classKind)
+    return corrections;
+  return corrections.map(({ until, bug }) => ({ until, bug }));
+}
 
 /** Says which mutants the replay switches on, if any. */
 export function noteEarlierBugs(

@@ -243,6 +243,7 @@ function locate(document: Document.Parsed, { path, at: which, message }: Located
   for (const [depth, key] of path.entries()) {
     while (isAlias(node)) node = node.resolve(document);
     if (isMap(node)) {
+      if (key === MERGE) break;
       const pair = pairsOf(node).get(String(key));
       if (pair === undefined) break;
       const isLast = depth === path.length - 1;
@@ -259,9 +260,16 @@ function locate(document: Document.Parsed, { path, at: which, message }: Located
       range = rangeOf(item) ?? range;
     } else break;
   }
+  // A merge key is the likely cause of any problem of its mapping.
+  const merge = isMap(node) ? rangeOf(pairsOf(node).get(MERGE)?.key) : null;
+  if (merge !== null) return at(...merge, NO_MERGE_KEYS);
   const [from, to] = range ?? [0, 1];
   return at(from, to, message);
 }
+
+const MERGE = '<<';
+const NO_MERGE_KEYS =
+  'merge keys (<<) are not supported: write the keys out, or use an alias for the whole value';
 
 /** An index of keys, because a large mapping may have a problem at every key. */
 const indexes = new WeakMap<YAMLMap, ReadonlyMap<string, Pair>>();

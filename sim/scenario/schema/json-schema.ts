@@ -38,33 +38,49 @@ export function jsonSchema(catalogue: Catalogue): Json {
   delete properties['adapter_workload'];
   const required = (schema['required'] as string[]).filter((key) => !ofProtocols.includes(key));
   // The specification's keys hold any of the other fields.
-  const wrapper = (description: string) => ({ description, allOf: [{ $ref: '#' }] });
+  const wrapper = (description: string) => ({ description, allOf: [{ $ref: WRAPPED }] });
   properties['parameters'] = wrapper('The parameters of the specification.');
   properties['distributed_context'] = wrapper('A problem, its cluster and its requirement.');
   const alone = [
     'programs',
     'program',
     'maelstrom',
+    'compose',
     'problem_type',
     'parameters',
     'distributed_context',
   ];
+  const optionChecks = protocols.map(({ name, optionsSchema }) => {
+    const { $schema: _, ...options } = toJson(optionsSchema.strict());
+    return {
+      if: { properties: { protocol: { const: name } }, required: ['protocol'] },
+      // Not required to be there: an absent section has nothing to say against.
+      // oxlint-disable-next-line unicorn/no-thenable -- a word of JSON Schema
+      then: { properties: { options } },
+    };
+  });
+  const wrapped = wrappedFields(Object.keys(properties), optionChecks.length);
   return {
     ...schema,
+    definitions: { ...(schema['definitions'] as Json), Wrapped: wrapped },
     title: 'A Schism scenario',
     required,
     anyOf: [ofProtocols, ...alone.map((key) => [key])].map((keys) => ({
       required: keys,
     })),
-    allOf: protocols.map(({ name, optionsSchema }) => {
-      const { $schema: _, ...options } = toJson(optionsSchema.strict());
-      return {
-        if: { properties: { protocol: { const: name } }, required: ['protocol'] },
-        // Not required to be there: an absent section has nothing to say against.
-        // oxlint-disable-next-line unicorn/no-thenable -- a word of JSON Schema
-        then: { properties: { options } },
-      };
-    }),
+    allOf: optionChecks,
+  };
+}
+
+const WRAPPED = '#/definitions/Wrapped';
+
+/** The fields of a scenario inside a wrapper. None is required, because any may stand beside it. */
+function wrappedFields(keys: readonly string[], optionChecks: number): Json {
+  return {
+    type: 'object',
+    properties: Object.fromEntries(keys.map((key) => [key, { $ref: `#/properties/${key}` }])),
+    additionalProperties: false,
+    allOf: Array.from({ length: optionChecks }, (_, i) => ({ $ref: `#/allOf/${i}` })),
   };
 }
 
