@@ -4,6 +4,7 @@ import { flags, names } from './commands.ts';
 import { faultTargets } from './faults.ts';
 import { scenarioFields, serviceOptions } from './fields.ts';
 import { noteKinds } from './notes.ts';
+import { PASS_PAGE, passPage } from './pass.ts';
 import { protocolRules } from './rules.ts';
 import { SKILL, skillText } from './skill.ts';
 import { strategies } from './strategies.ts';
@@ -38,5 +39,6 @@ export const generatedPages: readonly GeneratedPage[] = [
   page('codes', 'Codes of reasons and warnings', codes),
   page('system-calls', 'System calls', systemCalls),
   page('node-modules', 'Modules of the simulated Node.js', nodeModules),
+  { path: PASS_PAGE, text: passPage },
   { path: SKILL, text: () => Promise.resolve(skillText()) },
 ];

@@ -56,8 +56,8 @@ type Play = (run: TimedRun) => Generator<void, Played, void>;
 const SLICE = 512;
 
 /** The faults of the fully asynchronous model. Only `swarm` adds clock and disk faults. */
-const ofProtocols: readonly FaultName[] = ['crash', 'pause'];
-const ofLinks: readonly FaultName[] = ['partition', 'one-way', 'loss', 'delay'];
+export const ofProtocols: readonly FaultName[] = ['crash', 'pause'];
+export const ofLinks: readonly FaultName[] = ['partition', 'one-way', 'loss', 'delay'];
 
 export function timedStrategy(name: string, source: string, play: Play): TimedStrategy {
   /** A failure is played again to record it, which needs none of the runs that confirmed it. */
