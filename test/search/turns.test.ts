@@ -101,13 +101,13 @@ describe('turns', () => {
   test('does not blame a protocol for what only a copy of its state does', () => {
     let wrongCopies = 0;
     const search = ticking(
-      () => ({ first: { ticks: 0 }, second: { ticks: 0 } }),
+      () => ({ ticks: 0, mirror: 0 }),
       (state) => {
-        if (state.first.ticks === 0) state.second = state.first;
-        state.first.ticks++;
-        if (state.first !== state.second) wrongCopies++;
+        // In a copy, the getter is a value.
+        if (state.ticks === 0) Object.defineProperty(state, 'mirror', { get: () => state.ticks });
+        if (++state.ticks !== state.mirror) wrongCopies++;
       },
-      ({ first, second }) => first.ticks !== second.ticks,
+      ({ ticks, mirror }) => ticks !== mirror,
     );
     expect(explore(search, { runs: 3 }).found).toBeNull();
     expect(wrongCopies).toBeGreaterThan(0);

@@ -21,7 +21,8 @@ export function noteEarlierBugs(
   corrections: readonly Correction[],
   session: Session,
 ): void {
-  const mutants = [...new Set(corrections.flatMap(({ mutant }) => mutant ?? []))];
+  const ofProtocol = corrections.filter(({ isOfHost }) => isOfHost !== true);
+  const mutants = [...new Set(ofProtocol.flatMap(({ mutant }) => mutant ?? []))];
   if (mutants.length === 0) return;
   const text =
     `To repeat the ${protocol} of Schism ${engine}, this replay switches on bugs that have been ` +

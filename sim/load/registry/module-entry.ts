@@ -48,6 +48,7 @@ const HIDDEN_OVERFLOW = {
   until: '0.13.0',
   bug: 'A stack overflow in `submit` counted as a refusal.',
   mutant: 'submit-hides-overflow',
+  isOfHost: true,
 } as const;
 
 /** What the trial start of a class needs. The scenario's own check reports wrong values later. */

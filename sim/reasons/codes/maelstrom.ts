@@ -13,7 +13,7 @@ export const maelstromRows = {
   'unanswered-after-fault': {
     message: [
       'no request was answered from the first fault on, so the faults tested nothing;',
-      'raise the time limit or the concurrency',
+      'raise the time limit',
     ],
     isGap: true,
     since: '0.14.0',

@@ -3,6 +3,7 @@ import { steps } from '../../programs/replicas/engine.ts';
 import { RAFT, run, search, type Files } from '../example.ts';
 import { own } from '../examples/modules.ts';
 import { replicas } from '../examples/programs.ts';
+import { killedFor } from '../examples/entry-points.ts';
 import { fitting, gone, type Advice } from './row.ts';
 import { SHORT_TIMEOUT, SLOW_NETWORK, STOPPING } from './scenarios.ts';
 
@@ -158,6 +159,6 @@ export const ofWorkloads: Advice = {
   'order-unstated': 'names its cause',
   'malformed-reply': 'names no setting',
   'flag-mistyped': 'names its cause',
-  'unanswered-after-fault': 'names its cause',
+  'unanswered-after-fault': [gone('with a longer time limit', killedFor('30'))],
   'workload-undecided': 'names its cause',
 };

@@ -101,6 +101,8 @@ export const expecting = (...ids: string[]): Example =>
     expect: Object.fromEntries(ids.map((id) => [id, 'violates'])),
   });
 
+export const historyAndHolds = asserting(brokenRuns, (one) => [one.history, one.holds()]);
+
 export const ofBlindChecks: Examples = {
   'history-cut-short': asserting(brokenRuns, (one) => one.history),
   'holds-always-false': asserting(brokenRuns, (one) => one.holds()),

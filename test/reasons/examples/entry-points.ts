@@ -42,6 +42,12 @@ function maelstrom(node: string, ...more: string[]): Example {
   };
 }
 
+/** The only client waits five seconds for a node that was killed. */
+export function killedFor(seconds: string): Example {
+  const flags = `--nemesis kill --nemesis-interval 1 --rate 100 --time-limit ${seconds}`;
+  return maelstrom(echoNode('right'), ...flags.split(' '));
+}
+
 export async function thrownBy(work: () => unknown): Promise<Verdict> {
   const { verdict, text } = await called(work);
   if (verdict === undefined) throw new Error(`no verdict was thrown: ${text}`);
@@ -108,10 +114,7 @@ export const ofEntryPoints: Examples = {
 
   'workload-undecided': maelstrom(echoNode('never making progress')),
   'flag-mistyped': maelstrom(echoNode('right'), '–-nemesis', 'partition'),
-  'unanswered-after-fault': maelstrom(
-    echoNode('right'),
-    ...'--nemesis kill --nemesis-interval 1 --rate 100'.split(' '),
-  ),
+  'unanswered-after-fault': killedFor('2'),
   'malformed-reply': maelstrom(
     echoNode('right').replace('reply.echo =', 'if (body.msg_id !== 2) reply.echo ='),
   ),
