@@ -81,7 +81,7 @@ function stamping(isRight: boolean) {
   return { protocol, invariants: { 'stamps rise': rise } };
 }
 
-/** Each node counts on its disk, and announces each number. The wrong one ignores a failed write. */
+/** Each node counts on its disk, and announces each number. `onFailure` follows a failed write. */
 const numbering = (onFailure: string) => `
   export default (host) => {
     let number = host.disk.read() ?? 0;
