@@ -1,12 +1,15 @@
 /** The Multi-Paxos mutants that need timed runs: liveness and leases. */
 import { readFileSync } from 'node:fs';
-import { describe, expect, test } from 'vitest';
+import { assert, describe, expect, test } from 'vitest';
 import { historyInvariants } from '../../invariants/history/monitor.ts';
 import { multiPaxosInvariants } from '../../protocols/multi-paxos/invariants/index.ts';
 import { multiPaxosMutants } from '../../protocols/multi-paxos/mutants/index.ts';
 import { isEventual, run } from '../../sim/engine/index.ts';
 import { Plan, type Fault, type PlannedFault } from '../../sim/faults/index.ts';
 import { Recorder } from '../../sim/history/recorder.ts';
+import { searchOf } from '../../sim/pipeline/index.ts';
+import { explore } from '../../sim/search/index.ts';
+import { errors, subjectWith } from '../helpers/mutant-trial.ts';
 import { paxosWorld } from '../helpers/worlds/paxos.ts';
 import { slow } from '../helpers/slow.ts';
 
@@ -61,7 +64,17 @@ const timed = multiPaxosMutants.filter(
   ({ violates: [first = ''] }) => isEventual({ id: first }) || first.startsWith('history/'),
 );
 // corrections.test.ts runs the scripts.
-const hunted = timed.filter(({ id, script }) => !Object.hasOwn(led, id) && script === undefined);
+const unscripted = timed.filter(({ id, script }) => !Object.hasOwn(led, id) && !script);
+/** Random faults trigger it in about one run of eighty. */
+const RARE = 'paxos-lease-before-recovery';
+const hunted = unscripted.filter(({ id }) => id !== RARE);
+
+slow(`the default search finds ${RARE} (seed 1)`, () => {
+  const [subject] = errors.filter(({ id }) => id === RARE).map(subjectWith);
+  assert(subject);
+  const { found } = explore(searchOf(subject, { seed: '1' }), { runs: 2048 });
+  expect(found?.violation.invariant).toBe('history/linearizable');
+});
 
 test.each(Object.entries(led))('%s is what the scenario paxos/%s is about', (id, scenario) => {
   const file = new URL(`../../scenarios/paxos/${scenario}.yaml`, import.meta.url);

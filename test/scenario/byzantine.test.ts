@@ -130,6 +130,6 @@ ${faults.replaceAll('WORD', word)}`;
     return out.match(/^ *\d+ ms .*/gm)?.join('\n');
   };
   const told = await storyWith('byzantine');
-  expect(told).toMatch(/lies from now on[^]*No node lies/);
+  expect(told).toMatch(/lies from now on[^]*[Nn]o node lies/);
   expect(told).toBe(await storyWith('liars'));
 });

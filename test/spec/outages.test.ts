@@ -99,7 +99,7 @@ slow('the story counts the lies, and tells when they begin and end', async () =>
   expect(out).toContain(` ${total} lies,`);
   expect(out).not.toContain('digest is');
   expect(out.match(/lies from now on/g)).toHaveLength(1);
-  expect(out).toContain('No node lies any more');
+  expect(out).toContain('no node lies any more');
 });
 
 slow('the story says when no client was served', async () => {

@@ -116,7 +116,11 @@ const LOGS = `if (body.type === 'send') {
   (data[body.key] ??= []).push([++offset, body.msg]);
   return reply({ offset });
 }
-if (body.type !== 'poll') return reply(body.keys ? { offsets: {} } : {});
+if (body.type === 'commit_offsets') {
+  for (const [key, at] of Object.entries(body.offsets))
+    commits[key] = Math.max(commits[key] ?? 0, at);
+}
+if (body.type !== 'poll') return reply(body.keys ? { offsets: commits } : {});
 reply({ msgs: Object.fromEntries(Object.entries(body.offsets).map(
   ([key, from]) => [key, (data[key] ?? []).filter(([at]) => at >= from)])) });`;
 
@@ -126,7 +130,11 @@ slow.each([
   ['kafka', LOGS, 'workload-undecided'],
 ])('a Maelstrom node for %s', async (workload, code, reason) => {
   const verdict = async (name: string, handler: string): Promise<string> => {
-    const node = nodeWith(name + workload.split(' ')[0], handler, 'let data = {}, offset = 0;');
+    const node = nodeWith(
+      name + workload.split(' ')[0],
+      handler,
+      'let data = {}, commits = {}, offset = 0;',
+    );
     const { out } = await maelstrom(node, `-w ${workload} --node-count 1 --strict --json`);
     return brief(JSON.parse(out).verdict);
   };

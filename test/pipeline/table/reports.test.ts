@@ -131,11 +131,16 @@ describe('a bug in Raft', () => {
 
   slow('is shrunk to the same length by all, and reported alike', async () => {
     const reports = await reportsOn(path, 32);
+    for (const [entry, report] of Object.entries(reports)) {
+      expect(eventsOf(report), entry).toBe(2);
+    }
+    // `schism mutants` asks for extra faults, so its first failure may be another one.
+    const extra = { ...scenario, expect: 'holds', extra_faults: ['cut-broadcast', 'clock'] };
+    const search = ['search', file('extra.yaml', writeYaml(extra)), '--seed', '1', '--out', out];
+    const searched = await cli([...search, '-j1', '--max-failures', '1']);
     const args = ['mutants', '--only', 'quorum-half', '--seeds', '1', '-j1', '--json'];
     const { shrunkEvents } = JSON.parse((await cli(args)).out).mutants[0];
-    for (const [entry, report] of Object.entries(reports)) {
-      expect(eventsOf(report), entry).toBe(shrunkEvents);
-    }
+    expect(eventsOf(searched.out)).toBe(shrunkEvents);
     const cause = /^✗ raft\/.*\n\n[^]*?\n\n/m.exec(reports['command'] ?? '')?.[0];
     expect(cause).toBeDefined();
     expect(reports['library']).toContain(cause);
