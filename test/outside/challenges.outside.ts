@@ -39,9 +39,9 @@ test.each([
   // Thousands of requests take seconds, so only the soak makes them all.
   const share = requests > 200 ? amount(0.05, 1) : 1;
   const timed = flags.replace(/(?<=--time-limit )\d+/, (limit) => String(share * Number(limit)));
-  const { code, out, err } = await cli(['maelstrom', 'test', ...own, ...timed.split(' ')]);
-  const { valid, statistics } = JSON.parse(out);
+  const { code, out } = await cli(['maelstrom', 'test', ...own, ...timed.split(' ')]);
+  const { valid, statistics, verdict } = JSON.parse(out);
   expect([code, valid]).toEqual([0, true]);
   expect(statistics.operations.ok).toBeGreaterThan(0.99 * share * requests);
-  expect(err.includes('the flag is typed --nemesis')).toBe(name === '6c');
+  expect(JSON.stringify(verdict).includes('flag-mistyped')).toBe(name === '6c');
 });

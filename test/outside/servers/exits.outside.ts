@@ -2,8 +2,12 @@
 import { execFileSync } from 'node:child_process';
 import { copyFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { beforeAll, describe, expect, test } from 'vitest';
+import { assert, beforeAll, describe, expect, test } from 'vitest';
+import { faultsIn } from '../../../sim/evidence/injected.ts';
 import { simulate } from '../../../sim/index.ts';
+import { catalogue } from '../../../sim/load/registry/index.ts';
+import { openAsWritten } from '../../../sim/load/run/index.ts';
+import { search } from '../../../sim/pipeline/index.ts';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
 import { isSkipped, missingC } from '../languages/nodes.ts';
 
@@ -161,11 +165,19 @@ describe.skipIf(isSkipped('the exits of servers', missingC))('the exits of a ser
   });
 
   test('a search cuts a member under test off from its peers alone', async () => {
-    const command = ['search', '--runs=12', '--jobs=1', '--strategy=paced'];
-    const outcomeIf = (under_test: boolean) =>
-      outcomeOf(command, 'right', { partition: ['s'] }, { count: 3, under_test });
-    expect(await outcomeIf(true)).toEqual([0, expect.stringMatching(/faults: .*\b[3-9] bridge/)]);
-    expect(await outcomeIf(false)).toEqual([0, expect.not.stringContaining('bridge')]);
+    // These members never talk to each other, so `Covered` would not count such a cut.
+    const bridgesIf = async (under_test: boolean) => {
+      const programs = programsOf('right', { count: 3, under_test });
+      const keys = { programs, faults: { partition: ['s'] }, duration: '5s', machine: 'mild' };
+      const opened = await openAsWritten(JSON.stringify(keys), at('cut.yaml'), catalogue);
+      assert(opened.ok);
+      const target = { subject: opened.open, seed: '1', strategy: 'paced' };
+      const { found, tally } = await search(target, { runs: 12 });
+      expect(found).toBeNull();
+      return faultsIn(tally)['bridge'] ?? 0;
+    };
+    expect(await bridgesIf(true)).toBeGreaterThanOrEqual(3);
+    expect(await bridgesIf(false)).toBe(0);
   });
 
   test('simulate reports the stack', async () => {
