@@ -102,6 +102,8 @@ export const OLDEST_NODE: readonly string[] = [
   'programs/alike.test.ts',
   'programs/node/',
   'programs/platform/',
+  // In the newest Node, no thread can receive SIGTERM.
+  'history/signals.test.ts',
   // They start other builds of Node themselves, and compare them with the oldest.
   'outside/install/fast-check.outside.ts',
   'outside/install/readme.outside.ts',
