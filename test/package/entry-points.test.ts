@@ -1,5 +1,5 @@
 /** What is imported by the package's name: protocols with other rules, and `search`. */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { search } from 'schism';
 import { paperRules, raft } from 'schism/protocols/raft';
@@ -20,8 +20,8 @@ function ran(protocol: string, module?: ProtocolModule, more = {}) {
   return runScenario(subject(scenario, module).prepare('1'));
 }
 
-const promised = readFileSync('test/released/types.txt', 'utf8');
-const isPublic = (name: string) => promised.includes(`schism/protocols/${name} `);
+const isPublic = (name: string) =>
+  `./protocols/${name}` in manifest.exports || existsSync(`protocols/${name}/api.ts`);
 
 test.each([...catalogue.protocols.keys()].filter(isPublic))(
   "a module of schism/protocols/%s with the paper's rules runs and is judged as the original",
