@@ -1,6 +1,6 @@
 /** The exported rules whose other values are only bugs, and the wrong code that each selects. */
 import { notingIgnoredRules, withSwitches } from '../common/index.ts';
-import type { Bugs, RulesOf, WithOptional } from '../common/index.ts';
+import type { Bugs, RulesOf } from '../common/index.ts';
 import { broadcast as build, deliverNext, steps, type Broadcast } from './index.ts';
 import { paperRules as rightRules } from './rules.ts';
 
@@ -13,10 +13,7 @@ export const paperRules = { ...rightRules, ...switchRules };
 
 export type AllRules = RulesOf<typeof paperRules>;
 
-export type BroadcastRules = WithOptional<
-  AllRules,
-  'remembersDelivered' | 'releasesAll' | 'skipsSender'
->;
+export type BroadcastRules = Partial<AllRules>;
 
 const bugs: Bugs<typeof switchRules, typeof steps> = {
   releasesAll: () => ({

@@ -1,11 +1,11 @@
 /** Chain replication and its overridable rules. */
-import { notingIgnoredRules, type WithOptional } from '../common/index.ts';
+import { notingIgnoredRules } from '../common/index.ts';
 import { chainReplication as fromAllRules, type ChainReplication } from './index.ts';
 import { paperRules, type ChainRules as AllRules } from './rules.ts';
 
 export { paperRules };
 
-export type ChainRules = WithOptional<AllRules, 'drainsForJoiner' | 'confirmsReads'>;
+export type ChainRules = Partial<AllRules>;
 
 /** Builds the protocol from a set of rules, by default the paper's. */
 export function chainReplication(rules: ChainRules = paperRules): ChainReplication {

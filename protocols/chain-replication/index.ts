@@ -19,13 +19,7 @@ import { onConfirmed, onRequest } from './requests.ts';
 import { paperRules, type ChainRules } from './rules.ts';
 import { isHead, isMaster, isTail, type ChainState } from './state.ts';
 
-/** The released type lists the state's fields in `durable`, so it must not gain one. */
-export type ChainReplication = Protocol<
-  Omit<ChainState, 'isDraining'>,
-  ChainMessage,
-  ChainTimer,
-  ChainOptions
->;
+export type ChainReplication = Protocol<ChainState, ChainMessage, ChainTimer, ChainOptions>;
 
 /** Builds the protocol from a set of rules, by default the paper's. */
 export function chainReplication(rules: ChainRules = paperRules): ChainReplication {

@@ -17,13 +17,7 @@ export {
 } from './log-panel.ts';
 export { Log, type LogCursor, type LogEntry } from './log.ts';
 export { LoopbackEffects, withLoopback } from './loopback.ts';
-export {
-  mutantsById,
-  withMutants,
-  type RuleMutant,
-  type RulesOf,
-  type WithOptional,
-} from './mutant.ts';
+export { mutantsById, withMutants, type RuleMutant, type RulesOf } from './mutant.ts';
 export { FEW_NODES, placeIn } from './places.ts';
 export { nthLargest } from './quorum.ts';
 export { noteReached, reachedBy } from './ranking.ts';

@@ -6,10 +6,6 @@ export type RulesOf<Paper> = {
   readonly [Rule in keyof Paper]: Paper[Rule] extends boolean ? boolean : Paper[Rule];
 };
 
-/** Rules as programs write them. Those that a later release has added may be missing. */
-export type WithOptional<Rules, Added extends keyof Rules> = Omit<Rules, Added> &
-  Partial<Pick<Rules, Added>>;
-
 /** A mutant that replaces rules of its protocol. */
 export interface RuleMutant<Rules> extends Mutant {
   readonly rules: Partial<Rules>;

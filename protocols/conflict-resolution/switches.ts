@@ -1,6 +1,6 @@
 /** The exported rules whose other values are only bugs, and the wrong code that each selects. */
 import { notingIgnoredRules, overrideEffects, withSwitches } from '../common/index.ts';
-import type { Bugs, RulesOf, WithOptional } from '../common/index.ts';
+import type { Bugs, RulesOf } from '../common/index.ts';
 import { conflictResolution as build, type ConflictResolution } from './index.ts';
 import type { ConflictEffects } from './messages.ts';
 import { paperRules as rightRules } from './rules.ts';
@@ -21,7 +21,7 @@ export const paperRules = { ...rightRules, ...switchRules };
 
 export type AllRules = RulesOf<typeof paperRules>;
 
-export type ConflictRules = WithOptional<AllRules, 'awaitsAcknowledgement' | 'gossipsAfterRestart'>;
+export type ConflictRules = Partial<AllRules>;
 
 /** Builds the protocol from a set of rules, by default the papers'. */
 export function conflictResolution(given: ConflictRules = paperRules): ConflictResolution {

@@ -1,6 +1,6 @@
 /** The exported rules whose other values are only bugs, and the wrong code that each selects. */
 import { notingIgnoredRules, withSwitches } from '../common/index.ts';
-import type { Bugs, RulesOf, WithOptional } from '../common/index.ts';
+import type { Bugs, RulesOf } from '../common/index.ts';
 import { consistentCut as build, paperRules as rightRules, steps } from './index.ts';
 import type { ConsistentCut } from './index.ts';
 import { put } from './links.ts';
@@ -14,10 +14,7 @@ export const paperRules = { ...rightRules, ...switchRules };
 
 export type AllRules = RulesOf<typeof paperRules>;
 
-export type CutRules = WithOptional<
-  AllRules,
-  'finishesPart' | 'storesMarkersTogether' | 'receiptFor' | 'resendsAfterRestart'
->;
+export type CutRules = Partial<AllRules>;
 
 const bugs: Bugs<typeof switchRules, typeof steps> = {
   storesMarkersTogether: () => ({

@@ -1,6 +1,6 @@
 /** The exported rules whose other values are only bugs, and the wrong code that each selects. */
 import { notingIgnoredRules, overrideEffects, withSwitches } from '../common/index.ts';
-import type { Bugs, RulesOf, WithOptional } from '../common/index.ts';
+import type { Bugs, RulesOf } from '../common/index.ts';
 import { overload as build, paperRules as rightRules } from './index.ts';
 import type { Overload, OverloadOptions } from './index.ts';
 
@@ -15,7 +15,7 @@ const switchRules = {
 export const paperRules = { ...rightRules, ...switchRules };
 
 export type AllRules = RulesOf<typeof paperRules>;
-export type OverloadRules = WithOptional<AllRules, 'countsNetwork' | 'resumesAfterShedding'>;
+export type OverloadRules = Partial<AllRules>;
 
 const bugs: Bugs<typeof switchRules, Overload> = {
   countsNetwork: (next) => ({

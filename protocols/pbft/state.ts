@@ -60,12 +60,6 @@ type PendingRead = { readonly request: SignedRequest; readonly after: number };
 /** When a client first repeated an executed request, in a view that another replica had left. */
 type Repetition = RequestId & { readonly view: number; readonly sinceMs: number };
 
-/**
- * With read-only requests: the latest repetition of each client. Absent until there is one. The
- * field is no key of `PbftState`, because programs read the union of those keys.
- */
-export type WithRepetitions = PbftState & { repetitions?: readonly Repetition[] };
-
 export interface PbftState {
   // Persistent state: sent messages depend on it, so it must survive a crash.
   view: number;
@@ -113,6 +107,8 @@ export interface PbftState {
   /** Pre-prepares of a view whose NEW-VIEW has not arrived yet. */
   early: readonly PrePrepare[];
   readonly options: PbftOptions;
+  /** With read-only requests: the latest repetition of each client. Absent until there is one. */
+  repetitions?: readonly Repetition[];
 }
 
 /** f: how many replicas may fail in any way (§3). */

@@ -5,14 +5,7 @@ import * as notes from './notes.ts';
 import { beginView } from './new-view.ts';
 import { quorumOf, type PbftRules } from './rules.ts';
 import { isViewChangeSigned } from './signatures.ts';
-import {
-  broadcast,
-  faultsOf,
-  isDeserted,
-  isPrimary,
-  type PbftState,
-  type WithRepetitions,
-} from './state.ts';
+import { broadcast, faultsOf, isDeserted, isPrimary, type PbftState } from './state.ts';
 import { startTimer, stopTimer } from './timers.ts';
 
 /** The first attempt goes to the primary, and the second collects the replies that were lost. */
@@ -33,7 +26,7 @@ export function onViewChangeTimer(rules: PbftRules, state: PbftState, effects: P
  */
 export function onRepeatedRequest(
   rules: PbftRules,
-  state: WithRepetitions,
+  state: PbftState,
   { client, sequence, attempt }: Request,
   effects: PbftEffects,
 ): void {

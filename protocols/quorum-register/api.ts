@@ -1,11 +1,11 @@
 /** The ABD register and its overridable rules. */
-import { notingIgnoredRules, type WithOptional } from '../common/index.ts';
+import { notingIgnoredRules } from '../common/index.ts';
 import type { QuorumRegister } from './index.ts';
 import { paperRules, switchedRegister, type AllRules } from './switches.ts';
 
 export { paperRules };
 
-export type RegisterRules = WithOptional<AllRules, 'acknowledgesKnownVersion'>;
+export type RegisterRules = Partial<AllRules>;
 
 /** Builds the protocol from a set of rules, by default the papers'. */
 export function quorumRegister(rules: RegisterRules = paperRules): QuorumRegister {

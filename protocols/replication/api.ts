@@ -1,11 +1,11 @@
 /** Primary-backup replication and its overridable rules. */
-import { notingIgnoredRules, type WithOptional } from '../common/index.ts';
+import { notingIgnoredRules } from '../common/index.ts';
 import type { Replication } from './index.ts';
 import { paperRules, switchedReplication, type AllRules } from './switches.ts';
 
 export { paperRules };
 
-export type ReplicationRules = WithOptional<AllRules, 'proposesAgain'>;
+export type ReplicationRules = Partial<AllRules>;
 
 /** Builds the protocol from a set of rules, by default the correct ones. */
 export function replication(rules: ReplicationRules = paperRules): Replication {

@@ -21,9 +21,8 @@ import { lead, onFailoverTimer, onNewView, onPromiseView, onPromote, onStale } f
 export { simulateAsyncReplication, simulateSyncReplication } from './formulas.ts';
 export type { AsyncReplication, SyncReplication } from './formulas.ts';
 
-/** The released type lists the state's fields in `durable`, so it must not gain one. */
 export type Replication = Protocol<
-  Omit<ReplicationState, 'round'>,
+  ReplicationState,
   ReplicationMessage,
   ReplicationTimer,
   ReplicationOptions

@@ -4,12 +4,7 @@
  * general confirms each new message. Each confirmation adds one level of "he knows that I know".
  */
 import type { Effects, Protocol } from '../../sim/engine/index.ts';
-import {
-  notingIgnoredRules,
-  leaderless,
-  type RulesOf,
-  type WithOptional,
-} from '../common/index.ts';
+import { notingIgnoredRules, leaderless, type RulesOf } from '../common/index.ts';
 
 /** `level` 1 is the proposal; level k + 1 confirms that level k has arrived. */
 type Messenger = { readonly type: 'Messenger'; readonly level: number };
@@ -45,7 +40,7 @@ export const paperRules = {
 };
 
 export type AllRules = RulesOf<typeof paperRules>;
-export type GeneralsRules = WithOptional<AllRules, 'wakesAfterRestart'>;
+export type GeneralsRules = Partial<AllRules>;
 export type TwoGenerals = Protocol<GeneralsState, Messenger, GeneralsTimer, GeneralsOptions>;
 type GeneralsEffects = Effects<Messenger, GeneralsTimer>;
 

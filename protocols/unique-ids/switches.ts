@@ -1,6 +1,6 @@
 /** The exported rules whose other values are only bugs, and the wrong code that each selects. */
 import { notingIgnoredRules, withSwitches } from '../common/index.ts';
-import type { Bugs, RulesOf, WithOptional } from '../common/index.ts';
+import type { Bugs, RulesOf } from '../common/index.ts';
 import { paperRules as rightRules, uniqueIds as build, type UniqueIds } from './index.ts';
 
 const switchRules = {
@@ -11,7 +11,7 @@ const switchRules = {
 export const paperRules = { ...rightRules, ...switchRules };
 
 export type AllRules = RulesOf<typeof paperRules>;
-export type IdRules = WithOptional<AllRules, 'servesWhileBehind'>;
+export type IdRules = Partial<AllRules>;
 
 const bugs: Bugs<typeof switchRules, UniqueIds> = {
   servesWhileBehind: (next) => ({

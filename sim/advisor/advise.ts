@@ -15,8 +15,6 @@ export interface Advice {
   readonly situation: Situation;
   /** The situation, restricted to the nodes that take part in the protocol. */
   readonly participants: Participants;
-  /** @deprecated The same as `participants`. */
-  readonly acting: Participants;
   readonly protocol: ProtocolName;
   readonly configuration: Configuration;
   readonly failures: readonly FailureScenario[];
@@ -55,7 +53,6 @@ function adviceFor(situation: Situation, reasons: readonly Rationale[] = []): Ad
   return {
     situation,
     participants,
-    acting: participants,
     protocol,
     configuration,
     failures: failureScenarios(protocol, participants, configuration),

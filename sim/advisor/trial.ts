@@ -19,8 +19,6 @@ export interface Trial {
    * time.
    */
   readonly lies?: boolean;
-  /** @deprecated Never set: every failure is simulated with the advised protocol. */
-  readonly where?: 'groups';
 }
 
 export interface FailureScenario {

@@ -25,7 +25,6 @@ export {
   Follow,
   forever,
   SearchContext,
-  SearchContext as Ground,
   HEAL_AT_US,
   livenessStrategy,
   merge,
@@ -76,16 +75,4 @@ export type {
   Search,
   SearchStrategy,
   Weights,
-} from '../search/index.ts';
-export {
-  /** @deprecated Use `strategyOf`. */
-  strategyOf as armOf,
-  /** @deprecated Use `Rng`. */
-  Rng as Chance,
-  /** @deprecated Use `livenessStrategy`. */
-  livenessStrategy as livenessArm,
-  /** @deprecated Use `untimedStrategy`. */
-  untimedStrategy as untimedArm,
-  /** @deprecated Use `SearchStrategy`. */
-  type SearchStrategy as Arm,
 } from '../search/index.ts';

@@ -163,7 +163,6 @@ export {
 } from './steps.ts';
 export type { NamedFacts, PlainKind, RecordFacts } from './run-facts/kinds.ts';
 export type { AttackLack, RaftSuspicion, ServiceLack } from './run-facts/kinds.ts';
-export type { ReleasedRunFact, TallyKey } from './run-facts/released.ts';
 export { addFact, countOf, countsOf, hasFact, namesIn, recordsIn } from './run-facts/tally.ts';
 export { runFact, tallyOf, type RunFact, type Tally } from './run-facts/tally.ts';
 export {

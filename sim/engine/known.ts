@@ -36,10 +36,9 @@ export interface KnownEntry extends KnownFailure {
  */
 export interface Doubt {
   readonly entry: number;
-  readonly about: 'anomaly' | 'fault';
+  readonly about: 'anomaly' | 'fault' | 'key';
+  /** The anomaly, the kind of fault, or today's key of the failure. */
   readonly name: string;
-  /** `name` is today's key of the failure. The released type of `about` has no word for that. */
-  readonly isNewKey?: true;
 }
 
 /** It is replaced and never changed, so forks share it. Entries are given by their index. */
@@ -129,7 +128,7 @@ export function doubtsAbout(
   const isByAlias = own.key !== key && aliasKeysOf(finding).some((alias) => alias === own.key);
   const keys = key !== undefined && isByAlias && !anomaly && !isAccepted(key) ? [key] : [];
   return [
-    ...keys.map((name): Doubt => ({ entry, about: 'anomaly', name, isNewKey: true })),
+    ...keys.map((name): Doubt => ({ entry, about: 'key', name })),
     ...anomalies.map((name): Doubt => ({ entry, about: 'anomaly', name })),
     ...faults.map(({ name }): Doubt => ({ entry, about: 'fault', name })),
   ];

@@ -24,9 +24,7 @@ export type CountedBound = Exclude<keyof StatedBounds, 'epochs'>;
 /** What a run has used of its bounds. It is replaced and never changed, so forks share it. */
 export interface BoundsUsage extends Readonly<Record<CountedBound, number>> {
   /** The latest bound that kept a fault from happening. */
-  readonly refusedBy: Exclude<CountedBound, 'losses'> | null;
-  /** The same for `losses`, which the released type of `refusedBy` lacks. */
-  readonly hasRefusedLoss?: true;
+  readonly refusedBy: CountedBound | null;
   /** No quorum is up, and no restart is left, so no progress is owed. */
   readonly isStranded: boolean;
   /** The invariant that was violated after the run had left its bounds. */
@@ -60,7 +58,6 @@ export function spend(world: Bounded, bound: CountedBound): boolean {
   const left = leftOf(world, bound);
   if (left === Infinity) return true;
   if (left > 0) world.usage = { ...usage, [bound]: usage[bound] + 1 };
-  else if (bound === 'losses') world.usage = { ...usage, hasRefusedLoss: true };
   else world.usage = { ...usage, refusedBy: bound };
   return left > 0;
 }

@@ -275,8 +275,6 @@ export interface Adversary {
   learnsLabels?: boolean;
   /** Whether lies to a class look inside headers, and sign any layout. False up to 0.12.0. */
   readsHeaders?: boolean;
-  /** The text of `doubtfulLie`, if that lie lacks a field which is always there. */
-  readonly malformedLie?: string | null;
   /** A lie that a real node may never get, with the warning that replaces a later violation. */
   readonly doubtfulLie?: {
     readonly code: 'malformed-lie' | 'borrowed-lie';

@@ -23,9 +23,8 @@ export function tallyRun(of: WithNodes, world: World, tally: Tally = {}): Tally 
   addFact(tally, 'runs');
   addFact(tally, 'us', world.now);
   if (world.counters.events >= scenario.max_events) addFact(tally, 'cut');
-  const { refusedBy, hasRefusedLoss } = world.usage;
+  const { refusedBy } = world.usage;
   if (refusedBy !== null) addFact(tally, runFact('bound-refused', refusedBy));
-  if (hasRefusedLoss === true) addFact(tally, runFact('bound-refused', 'losses'));
   for (const fact of knownFacts(world)) addFact(tally, fact);
   for (const fact of outageExitFacts(world)) addFact(tally, fact);
   for (const { isExplained, key } of writeStopsIn(world)) {
@@ -34,8 +33,7 @@ export function tallyRun(of: WithNodes, world: World, tally: Tally = {}): Tally 
   tallyFaults(of, world, tally);
   for (const fact of lieFacts(world)) addFact(tally, fact);
   if (world.shows !== undefined) addFact(tally, runFact('shown', world.shows.reached));
-  for (const [name, n] of nodeKindOf(of).tally?.(world, scenario) ?? [])
-    addFact(tally, name as RunFact, n);
+  for (const [name, n] of nodeKindOf(of).tally?.(world, scenario) ?? []) addFact(tally, name, n);
   for (const fact of world.protocol.tallied?.() ?? []) addFact(tally, fact as RunFact);
   const { ok = 0, fail = 0, info = 0 } = recorderOf(world)?.outcomes() ?? {};
   addFact(tally, runFact('operation', 'ok'), ok);
@@ -69,8 +67,8 @@ export function tallyRun(of: WithNodes, world: World, tally: Tally = {}): Tally 
 function knownFacts({ known, violation }: World): RunFact[] {
   if (known === undefined) return [];
   const facts = known.entries.map((index) => runFact('known-entry', index));
-  for (const { entry, about, name, isNewKey } of Object.values(known.doubts ?? {}).flat()) {
-    facts.push(runFact('known-doubt', { entry, about: isNewKey ? 'key' : about, name }));
+  for (const { entry, about, name } of Object.values(known.doubts ?? {}).flat()) {
+    facts.push(runFact('known-doubt', { entry, about, name }));
   }
   if (!known.isEarly || known.ending === null || violation?.isKnown !== true) return facts;
   return [...facts, runFact('known-ending', known.ending), 'ended-by-known'];

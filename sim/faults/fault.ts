@@ -279,7 +279,10 @@ type EndFault = {
 export type RequestFault = {
   readonly kind: 'request';
   readonly node: NodeRef;
-  readonly command: { readonly type: string; readonly [field: string]: string | number };
+  readonly command: {
+    readonly type: string;
+    readonly [field: string]: string | number | readonly (string | number)[];
+  };
   /** The request and its answer count in the clients' history. */
   readonly isInHistory?: true;
 };
@@ -288,23 +291,6 @@ export type RequestFault = {
 export type OneMessageFault =
   | { readonly kind: 'lose'; readonly message: string }
   | { readonly kind: 'repeat'; readonly message: string };
-
-/** Programs can read this type in a `TimedFault`, so it cannot gain members. */
-export type ReleasedFault =
-  | PartitionFault
-  | MessageFault
-  | NodeFault
-  | ConnectionFault
-  | DnsFault
-  | NewAddressFault
-  | DiskFault
-  | HealFault
-  | EndFault
-  | RequestFault
-  | OneMessageFault
-  | ByzantineFault
-  | LieFault
-  | ByzantineNodeFault;
 
 /** The node crashes within the step just before, after `sent` of that step's messages. */
 export type CutBroadcastFault = {
@@ -323,7 +309,20 @@ type LastingCutFault = {
 };
 
 export type Fault =
-  | ReleasedFault
+  | PartitionFault
+  | MessageFault
+  | NodeFault
+  | ConnectionFault
+  | DnsFault
+  | NewAddressFault
+  | DiskFault
+  | HealFault
+  | EndFault
+  | RequestFault
+  | OneMessageFault
+  | ByzantineFault
+  | LieFault
+  | ByzantineNodeFault
   | CutBroadcastFault
   | LastingCutFault
   | DestroyFault

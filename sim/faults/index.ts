@@ -56,7 +56,6 @@ export type {
   MessageFault,
   NodeRef,
   PartitionFault,
-  ReleasedFault,
   RequestFault,
   TimelineEntry,
 } from './fault.ts';
@@ -89,7 +88,7 @@ export {
   withOneSidedBreaks,
   withStalls,
 } from './model.ts';
-export type { FaultDraft, FaultModel, FaultName, ReleasedFaultName } from './model.ts';
+export type { FaultDraft, FaultModel, FaultName } from './model.ts';
 export { resolveNodes, shuffled } from './nodes.ts';
 export {
   drawPlan,
@@ -133,3 +132,5 @@ export { everyMemberDecides, LOG_STAYS_BEHIND } from './members/monitor.ts';
 export { stallSoFar } from './members/monitor.ts';
 export { sendsOf } from './effects/cut-broadcast.ts';
 export type { ExtraFault } from './model.ts';
+export type { Fault as ReleasedFault } from './fault.ts';
+export type { FaultName as ReleasedFaultName } from './model.ts';

@@ -1,7 +1,7 @@
 /** The fault model: which kinds of faults a search may inject, and which nodes each may hit. */
 import type { FaultAction } from '../engine/index.ts';
 import { kindOfEffect } from './failpoint.ts';
-import type { Fault, FaultKind, ReleasedFault } from './fault.ts';
+import type { Fault, FaultKind } from './fault.ts';
 import type { Aim, Lasting, Row, TimedFault } from './kinds/row.ts';
 import { familyOf, faultKinds, rowOf } from './kinds/table.ts';
 
@@ -15,19 +15,6 @@ export type FaultName = {
       ? K
       : never;
 }[FaultKind];
-
-/** Programs read this type, so it cannot gain members. */
-export type ReleasedFaultName = Exclude<
-  FaultName,
-  | 'destroy'
-  | 'wipe'
-  | 'stall'
-  | 'corrupt'
-  | 'clock-bump'
-  | 'clock-strobe'
-  | 'one-sided-break'
-  | 'error-reply'
->;
 
 /** A kind that `extra_faults` can name. */
 export type ExtraFault = FaultName | 'cut-broadcast' | 'lasting-cut';
@@ -55,7 +42,7 @@ function aimRandom(row: Row, { node, variant, atUs, forUs }: Aim): TimedFault[] 
   const choices = row.random?.faults(Infinity) ?? [];
   const { limit: _, ...chosen } = (choices[variant % choices.length] as Lasting)
     .fault as FaultAction;
-  const fault = { ...chosen, ['nodes' in chosen ? 'nodes' : 'between']: [node] } as ReleasedFault;
+  const fault = { ...chosen, ['nodes' in chosen ? 'nodes' : 'between']: [node] } as Fault;
   return [row.ends === null ? { atUs, fault } : { atUs, forUs, fault }];
 }
 

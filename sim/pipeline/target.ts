@@ -238,8 +238,7 @@ export function unsearchable(subject: Subject, seed: string): string[] {
     );
   }
   const { failure, world: begun } = begin(subject, seed);
-  const refusedBy = begun.usage.hasRefusedLoss === true ? 'losses' : begun.usage.refusedBy;
-  const exceeded = begun.isBeyondBounds ? 'epochs' : refusedBy;
+  const exceeded = begun.isBeyondBounds ? 'epochs' : begun.usage.refusedBy;
   if (exceeded !== null) {
     problems.push(`every run exceeds the bound on ${exceeded} before the search begins: raise it`);
   }

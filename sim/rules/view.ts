@@ -1,5 +1,5 @@
 /** A user's rule, and what a kind of node supplies to check it. */
-import type { Fact, ReleasedRunFact, RunFact, WorldView } from '../engine/index.ts';
+import type { Fact, RunFact, WorldView } from '../engine/index.ts';
 import type { RuleKind } from '../scenario/index.ts';
 import type { RuleCode } from './code.ts';
 import type { Memory } from './memory.ts';
@@ -25,7 +25,7 @@ export interface RuleModule {
   /** The rules of a new instance of the module. */
   readonly reload?: () => AnyRules;
   /** What it offers as rules, but the scenario does not check. */
-  readonly unchecked: readonly ReleasedRunFact[];
+  readonly unchecked: readonly RunFact[];
 }
 
 export type RuleModules = Partial<Record<RuleKind, RuleModule>>;

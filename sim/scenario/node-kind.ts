@@ -1,5 +1,5 @@
 /** What the search, the shrinker and the reports need to know about the nodes of a scenario. */
-import type { AnyMessage, Plain, TallyKey, World } from '../engine/index.ts';
+import type { AnyMessage, Plain, RunFact, World } from '../engine/index.ts';
 import type { Draw, FaultModel, TimedFault } from '../faults/index.ts';
 import type { MachinePlan } from './schema/machine.ts';
 import type { Scenario } from './schema/scenario.ts';
@@ -52,7 +52,7 @@ export interface NodeKind {
   /** A digest of a node's files, synced or not. */
   readonly writtenBy?: (state: object) => Plain;
   /** What a run that has ended adds to the tally. */
-  readonly tally?: (world: World, scenario: Scenario) => (readonly [TallyKey, number])[];
+  readonly tally?: (world: World, scenario: Scenario) => (readonly [RunFact, number])[];
   /** A node's inputs and outputs so far. If present, two runs of one seed are compared by it. */
   readonly fingerprint?: (state: object | null) => unknown;
   /** Keeps a result about these nodes on disk, for as long as their code and settings stay. */

@@ -8,7 +8,7 @@ import type { Step } from '../trace/index.ts';
 import { abstractState } from './abstract.ts';
 import { Allotment } from './allotment.ts';
 import { refuseMemory } from './rule-memory.ts';
-import { faultFreeAfter, SearchContext, SHARED_SEED } from './search-strategy.ts';
+import { SearchContext, SHARED_SEED } from './search-strategy.ts';
 import type { SearchStrategy, MakeWorld, Played, Runs, RunTimeline } from './search-strategy.ts';
 import { BLOCK, type Portfolio } from './portfolio.ts';
 import { beginBlock } from './block-runs.ts';
@@ -73,8 +73,6 @@ export interface Found {
   readonly atEnd: boolean;
   /** The step at which all faults end and the run continues in timed order, if there is one. */
   readonly faultFreeFrom?: number;
-  /** @deprecated The same as `faultFreeFrom`. */
-  readonly peaceFrom?: number;
   /** Set if the world seed and this timeline are enough to reproduce the run. */
   readonly timeline?: RunTimeline;
 }
@@ -343,9 +341,9 @@ export function recordRun(
   }
   if (again?.message !== violation.message) refuseMemory(played.world, [violation, again]);
   assert(again?.message === violation.message, 'a run fails the same when it is recorded');
-  const { peaceFrom, faultFreeFrom = peaceFrom, timeline } = played;
+  const { faultFreeFrom, timeline } = played;
   const found = { run, arm: arm.name, worldSeed, violation, steps: notes.steps };
-  const faultFree = faultFreeFrom === undefined ? {} : faultFreeAfter(faultFreeFrom);
+  const faultFree = faultFreeFrom === undefined ? {} : { faultFreeFrom };
   return { ...found, atEnd: notes.isOver, ...faultFree, ...(timeline && { timeline }) };
 }
 

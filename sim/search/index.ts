@@ -1,12 +1,6 @@
 /** The search: tries many schedules until one violates an invariant. */
 export { abstractState } from './abstract.ts';
-export {
-  faultFreeAfter,
-  forever,
-  SearchContext,
-  SHARED_SEED,
-  untimedStrategy,
-} from './search-strategy.ts';
+export { forever, SearchContext, SHARED_SEED, untimedStrategy } from './search-strategy.ts';
 export type { SearchStrategy, MakeWorld, Played, Runs, RunTimeline } from './search-strategy.ts';
 export { needsMoreThanSeed } from './allotment.ts';
 export { Allotment, FIXED_RUNS, SCOUT_EVERY, strategiesOfSeed, strategyOf } from './allotment.ts';

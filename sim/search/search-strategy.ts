@@ -1,7 +1,4 @@
-/**
- * The interface of search strategies, and the context that their runs share. In released names a
- * strategy is also called an arm, as in a multi-armed bandit.
- */
+/** The interface of search strategies, and the context that their runs share. */
 import { Choices, finish, mix, mixString, run as runWorld, timed } from '../engine/index.ts';
 import { NotSimulatedError, UnderSearch } from '../engine/index.ts';
 import type { Director, RunResult, Strategy, Violation, World } from '../engine/index.ts';
@@ -45,8 +42,6 @@ export interface Played {
   readonly repeat?: (watch: Watch) => Played;
   /** The number of events after which all faults ended and the run continued in timed order. */
   readonly faultFreeFrom?: number;
-  /** @deprecated The same as `faultFreeFrom`. */
-  readonly peaceFrom?: number;
   /** Set if the world seed and this timeline are enough to reproduce the run. */
   readonly timeline?: RunTimeline;
   /** A node that a later check of progress should leave dead. */
@@ -65,11 +60,6 @@ export interface Scouted {
   readonly light: LightWork;
   /** The run in which the engine has confirmed a violation, if any. */
   readonly failure: Played | null;
-}
-
-/** Sets `faultFreeFrom` and its released alias. */
-export function faultFreeAfter(events: number): Pick<Played, 'faultFreeFrom' | 'peaceFrom'> {
-  return { faultFreeFrom: events, peaceFrom: events };
 }
 
 /** Sees the world of a run before it begins. */

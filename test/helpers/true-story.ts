@@ -16,7 +16,7 @@ export class Overview extends Story {
 export function storyIsTrue(unusedPatterns = new Set<RegExp>()) {
   const base = { protocol: 'raft', expect: 'holds' } as const;
   const faults = { most: 6, withinMs: 3000 } as const;
-  return fc.property(scenarios({ base, faults, nodes: [2, 5], peaceMs: 1500 }), (scenario) => {
+  return fc.property(scenarios({ base, faults, nodes: [2, 5], faultFreeMs: 1500 }), (scenario) => {
     checkStory(scenario.subject.prepare(scenario.seed), unusedPatterns);
   });
 }

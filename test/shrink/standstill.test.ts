@@ -138,7 +138,6 @@ describe('a failure that a search found', () => {
     const [schedule] = fc.check(property, { seed: 1, numRuns: 500 }).counterexample ?? [];
     expect(schedule?.steps).toEqual([]);
     expect(schedule?.keep()?.trace.footer?.violation?.invariant).toBe('raft/liveness');
-    expect(schedule?.caught()?.inTime).toBe(false);
   });
 });
 

@@ -2,7 +2,7 @@
  * The rules as the package exports them, with those whose other values are only bugs. No handler
  * reads these: switched.ts has the wrong code that each selects.
  */
-import type { RulesOf, WithOptional } from '../../common/index.ts';
+import type { RulesOf } from '../../common/index.ts';
 import type { Value } from '../messages.ts';
 import { paperRules as rightRules } from '../rules.ts';
 import type { MultiPaxosState } from '../state.ts';
@@ -93,18 +93,4 @@ export const paperRules = {
 };
 
 /** The rules that a caller passes. Those that it leaves out are the papers'. */
-export type GivenRules = WithOptional<
-  RulesOf<typeof paperRules>,
-  | 'yieldsToOwnAcceptor'
-  | 'asksCurrentLeader'
-  | 'skipsOutdatedChanges'
-  | 'keepsAProposer'
-  | 'storesHandover'
-  | 'announcesChanges'
-  | 'writesBeforeGrant'
-  | 'grantsPromisedAfterRestart'
-  | 'grantsHigherAfterRestart'
-  | 'recountsGrants'
-  | 'endsLeaseOfReusedTimer'
-  | 'longestFetchMs'
->;
+export type GivenRules = Partial<RulesOf<typeof paperRules>>;

@@ -1,5 +1,5 @@
 /** Range partitioning with a Raft-replicated directory, and its overridable rules. */
-import { notingIgnoredRules, type WithOptional } from '../../common/index.ts';
+import { notingIgnoredRules } from '../../common/index.ts';
 import { raft } from '../../raft/index.ts';
 import { rangePartitioning as rangesOver, type RangePartitioning } from './index.ts';
 import { paperRules, switchedSteps, type AllRules } from './switches.ts';
@@ -7,18 +7,7 @@ import { erase } from '../../../sim/engine/index.ts';
 
 export { paperRules };
 
-export type RangeRules = WithOptional<
-  AllRules,
-  | 'resendsTransfer'
-  | 'movesSessions'
-  | 'keepsCopyNewerThanRoutes'
-  | 'awaitsDirectory'
-  | 'awaitsNewRoutes'
-  | 'scanTellsEnd'
-  | 'splitReplacesOldCopy'
-  | 'redirectsEach'
-  | 'asksEveryMember'
->;
+export type RangeRules = Partial<AllRules>;
 
 /** The protocol with these rules, on top of unmodified Raft. */
 export function rangePartitioning(rules: RangeRules = paperRules): RangePartitioning {

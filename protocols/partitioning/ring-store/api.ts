@@ -1,14 +1,11 @@
 /** A store on a hash ring, and its overridable rules. */
-import { notingIgnoredRules, type WithOptional } from '../../common/index.ts';
+import { notingIgnoredRules } from '../../common/index.ts';
 import type { RingStore } from './index.ts';
 import { paperRules, switchedRing, type AllRules } from './switches.ts';
 
 export { paperRules };
 
-export type StoreRules = WithOptional<
-  AllRules,
-  'keepsWithoutOwner' | 'deletesLateCopy' | 'readerTakes' | 'quorum' | 'recountsQuorum'
->;
+export type StoreRules = Partial<AllRules>;
 
 /** Builds the protocol from a set of rules, by default the paper's. */
 export function consistentHashing(rules: StoreRules = paperRules): RingStore {

@@ -11,15 +11,12 @@ import { ownersHere, settleMsOf, start, type StoreOptions, type StoreState } fro
 import { steps } from './steps.ts';
 import { summary } from './summary.ts';
 
-/** The released type lists the state's fields in `durable`, so it must not gain one. */
-type ReleasedState = Omit<StoreState, 'offerRounds'>;
-
-export type RingStore = Protocol<ReleasedState, StoreMessage, StoreTimer, StoreOptions>;
+export type RingStore = Protocol<StoreState, StoreMessage, StoreTimer, StoreOptions>;
 
 /** Builds the protocol from its rules and steps. Only a mutant or a user's module passes others. */
 export function ringStore(given: PaperRules = paperRules, ownSteps: Steps = steps): RingStore {
   const rules: StoreRules = { ...given, ...ownSteps };
-  return withLoopback<ReleasedState, StoreMessage, StoreTimer, StoreOptions>({
+  return withLoopback<StoreState, StoreMessage, StoreTimer, StoreOptions>({
     name: 'consistent-hashing',
     paper:
       "DeCandia et al., Dynamo: Amazon's Highly Available Key-value Store, SOSP 2007; Karger et " +

@@ -1,10 +1,5 @@
 /** The exported rules, which include the switches, and the protocol that honours them. */
-import {
-  notingIgnoredRules,
-  withSwitches,
-  type RulesOf,
-  type WithOptional,
-} from '../../common/index.ts';
+import { notingIgnoredRules, withSwitches, type RulesOf } from '../../common/index.ts';
 import { pbft as build, type Pbft } from '../index.ts';
 import type { NewView, ViewChange } from '../messages.ts';
 import { paperRules as rightRules } from '../rules.ts';
@@ -23,27 +18,8 @@ export const paperRules = {
   checksNewView: (_message: NewView): boolean => true,
 };
 
-/** The rules that 0.13.0 added. */
-type LaterRule =
-  | 'asksForMissedView'
-  | 'awaitsTentative'
-  | 'catchesUpWhenIdle'
-  | 'comparesSpans'
-  | 'comparesTypes'
-  | 'doubtsSilentPrimary'
-  | 'fetchesProof'
-  | 'forwardsPrepares'
-  | 'hasWholeNumbers'
-  | 'joinsForClient'
-  | 'keepsBatches'
-  | 'primaryHasTimer'
-  | 'primaryKeepsPlaces'
-  | 'separatesTentative'
-  | 'verifiesFetched'
-  | 'watchesOldest';
-
-/** A program may leave the later rules out, and then gets the paper's. */
-export type GivenRules = WithOptional<RulesOf<typeof paperRules>, LaterRule>;
+/** The rules that a caller passes. Those that it leaves out are the paper's. */
+export type GivenRules = Partial<RulesOf<typeof paperRules>>;
 
 /** Builds the protocol from a set of rules, by default the paper's. */
 export function pbft(given: GivenRules = paperRules): Pbft {
@@ -56,7 +32,10 @@ export function pbft(given: GivenRules = paperRules): Pbft {
 }
 
 /** A message that is not checked counts as valid. */
-function skippingChecks(next: Steps, { checksViewChange, checksNewView }: GivenRules): Steps {
+function skippingChecks(
+  next: Steps,
+  { checksViewChange, checksNewView }: Required<GivenRules>,
+): Steps {
   return {
     ...next,
     isViewChangeValid: (rules, state, message, effects) =>

@@ -3,7 +3,7 @@
  * No handler reads it: its wrong value wraps a handler.
  */
 import { notingIgnoredRules, overrideEffects, withSwitches } from '../../common/index.ts';
-import type { Bugs, RulesOf, WithOptional } from '../../common/index.ts';
+import type { Bugs, RulesOf } from '../../common/index.ts';
 import { raft as build, type Raft } from '../index.ts';
 import { paperRules as rightRules, type RaftRules } from '../rules.ts';
 import { noteTruncation } from '../storage.ts';
@@ -22,10 +22,7 @@ export const paperRules = {
 };
 
 /** The rules that a caller passes. Those that it leaves out are the paper's. */
-export type GivenRules = WithOptional<
-  RulesOf<typeof paperRules>,
-  'mayReplicateTo' | 'waitsForCandidate' | 'waitsForTerm'
->;
+export type GivenRules = Partial<RulesOf<typeof paperRules>>;
 
 /** Builds the protocol from a set of rules, by default the paper's. */
 export function raft(given: GivenRules = paperRules): Raft {

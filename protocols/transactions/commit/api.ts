@@ -1,22 +1,11 @@
 /** Two-phase commit and its overridable rules. */
 import type { CommitProtocol } from './index.ts';
 import { switchedTwoPhase, twoPhaseRules as paperRules, type AllRules } from './switches.ts';
-import { notingIgnoredRules, type WithOptional } from '../../common/index.ts';
+import { notingIgnoredRules } from '../../common/index.ts';
 
 export { paperRules };
 
-export type CommitRules = WithOptional<
-  AllRules,
-  | 'byAge'
-  | 'refusesLostWork'
-  | 'checksOwnWork'
-  | 'logsResponse'
-  | 'isUnderWay'
-  | 'keepsStandings'
-  | 'distrustsRestarted'
-  | 'outwaitsRestarted'
-  | 'keepsReadOnlyVotes'
->;
+export type CommitRules = Partial<AllRules>;
 
 /** Builds the protocol from a set of rules, by default the paper's. */
 export function twoPhaseCommit(rules: CommitRules = paperRules): CommitProtocol {

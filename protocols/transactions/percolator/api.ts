@@ -1,14 +1,11 @@
 /** Percolator and its overridable rules. */
 import { percolator as build, type Percolator } from './index.ts';
 import { paperRules, type PercolatorRules as AllRules } from './rules.ts';
-import { notingIgnoredRules, type WithOptional } from '../../common/index.ts';
+import { notingIgnoredRules } from '../../common/index.ts';
 
 export { paperRules };
 
-export type PercolatorRules = WithOptional<
-  AllRules,
-  'isExpired' | 'locksReads' | 'consultsIntent' | 'asksOwnPrimary'
->;
+export type PercolatorRules = Partial<AllRules>;
 
 /** Builds the protocol from a set of rules, by default the paper's. */
 export function percolator(rules: PercolatorRules = paperRules): Percolator {

@@ -2,22 +2,12 @@
 import { raft } from '../../raft/index.ts';
 import type { Replicated } from './index.ts';
 import { paperRules, switchedCommit, type AllRules } from './switches.ts';
-import { notingIgnoredRules, type WithOptional } from '../../common/index.ts';
+import { notingIgnoredRules } from '../../common/index.ts';
 import { erase } from '../../../sim/engine/index.ts';
 
 export { paperRules };
 
-export type ReplicatedRules = WithOptional<
-  AllRules,
-  | 'forgetsCommits'
-  | 'recognizesOwnSwap'
-  | 'consultsRecord'
-  | 'locksReads'
-  | 'isOutOfPatience'
-  | 'redirectsEach'
-  | 'asksEveryMember'
-  | 'namesWriter'
->;
+export type ReplicatedRules = Partial<AllRules>;
 
 /** The protocol with these rules, on top of unmodified Raft. */
 export function commitOverRaft(rules: ReplicatedRules = paperRules): Replicated {

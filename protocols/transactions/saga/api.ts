@@ -1,14 +1,11 @@
 /** Sagas and their overridable rules. */
 import { saga as build, type Saga } from './index.ts';
 import { paperRules, type SagaRules as AllRules } from './rules.ts';
-import { notingIgnoredRules, type WithOptional } from '../../common/index.ts';
+import { notingIgnoredRules } from '../../common/index.ts';
 
 export { paperRules };
 
-export type SagaRules = WithOptional<
-  AllRules,
-  'compensates' | 'followsWrites' | 'restoresClearedList' | 'resumes'
->;
+export type SagaRules = Partial<AllRules>;
 
 /** Builds the protocol from a set of rules, by default the paper's. */
 export function saga(rules: SagaRules = paperRules): Saga {

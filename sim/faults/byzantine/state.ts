@@ -197,10 +197,6 @@ export class ByzantineAdversary implements Adversary {
     return h;
   }
 
-  get malformedLie(): string | null {
-    return this.doubtfulLie?.code === 'malformed-lie' ? this.doubtfulLie.text : null;
-  }
-
   fork(): ByzantineAdversary {
     const copy = new ByzantineAdversary(this.config, this.propose);
     copy.members = this.members;

@@ -2,7 +2,7 @@
 import type { z } from 'zod';
 import type { Mark, World } from '../../engine/index.ts';
 import { nodeRefs } from '../../support/values/index.ts';
-import type { Fault, FaultKind, HealFault, NodeRef, ReleasedFault } from '../fault.ts';
+import type { Fault, FaultKind, HealFault, NodeRef } from '../fault.ts';
 import type { Performed } from '../performed.ts';
 import type { TargetName } from '../targets.ts';
 import { list, verb } from '../format.ts';
@@ -55,8 +55,7 @@ export interface Row<F extends Fault = Fault> {
 export interface TimedFault {
   readonly atUs: number;
   readonly forUs?: number;
-  /** It may be any `Fault`. */
-  readonly fault: ReleasedFault;
+  readonly fault: Fault;
 }
 
 /** Where and when a random fault hits. */
@@ -78,12 +77,12 @@ export interface Aim {
 
 /** A timeline with the fault at the aim's time and for its duration. */
 export function during({ atUs, forUs }: Aim, fault: Fault): TimedFault[] {
-  return [{ atUs, forUs, fault: fault as ReleasedFault }];
+  return [{ atUs, forUs, fault }];
 }
 
 /** A timeline with the fault at the aim's time, which nothing undoes. */
 export function forGood({ atUs }: Aim, fault: Fault): TimedFault[] {
-  return [{ atUs, fault: fault as ReleasedFault }];
+  return [{ atUs, fault }];
 }
 
 export type Rows = { readonly [K in FaultKind]: Row<Extract<Fault, { readonly kind: K }>> };

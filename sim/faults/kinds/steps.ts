@@ -130,9 +130,10 @@ function writeRequest({ node, command, isInHistory }: RequestFault): WrittenStep
   if (isInHistory) return { request: { node, type, ...fields, in_history: true } };
   const values = Object.values(fields);
   const isPlain = values.every(
-    (value) => typeof value === 'number' || /^[a-z_][\w.-]*$/i.test(value),
+    (value) =>
+      typeof value === 'number' || (typeof value === 'string' && /^[a-z_][\w.-]*$/i.test(value)),
   );
-  if (!isPlain || values.some(Array.isArray)) return { request: { node, type, ...fields } };
-  const words = Object.entries(fields).map(([field, value]) => `${field}=${value}`);
+  if (!isPlain) return { request: { node, type, ...fields } };
+  const words = Object.entries(fields).map(([field, value]) => `${field}=${String(value)}`);
   return ['request', node, type, ...words].join(' ');
 }

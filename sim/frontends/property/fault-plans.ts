@@ -1,7 +1,7 @@
 /** A fast-check arbitrary for fault plans, in the format of a scenario's `faults`. */
 import * as fc from 'fast-check';
 import { drawDrafts, entriesOf, isOnLinks, withinLimits } from '../../faults/index.ts';
-import type { FaultDraft, ReleasedFaultName } from '../../faults/index.ts';
+import type { FaultDraft, FaultName } from '../../faults/index.ts';
 import { writeEntry, writeYaml, type ScenarioInput } from '../../scenario/index.ts';
 import { fewer } from '../../search/shrink/index.ts';
 import { Drafted, smaller } from './drafted.ts';
@@ -21,7 +21,10 @@ export interface FaultPlansOptions {
    * Any kinds but `destroy`, `wipe`, `stall`, `one-sided-break`, `error-reply` and `corrupt`.
    * Default `planKinds`.
    */
-  readonly kinds?: readonly ReleasedFaultName[];
+  readonly kinds?: readonly Exclude<
+    FaultName,
+    'destroy' | 'wipe' | 'stall' | 'one-sided-break' | 'error-reply' | 'corrupt'
+  >[];
 }
 
 export const FAULT_OPTIONS = ['withinMs', 'most', 'kinds'];

@@ -33,12 +33,6 @@ export interface Ended {
   readonly minimized?: ShrunkFailure;
 }
 
-interface Caught extends Failure {
-  readonly inTime: boolean;
-  /** @deprecated The same as `faultFreeFrom`. */
-  readonly peaceFrom?: number;
-}
-
 /**
  * One run of a subject. The outcome is computed once: by the search that generated the run or, for
  * a shrink candidate, by replaying its steps on first access.
@@ -108,13 +102,11 @@ export class Schedule {
   }
 
   /** The run as input for the shrinker, or null if no invariant is violated. */
-  caught(): Caught | null {
+  caught(): Failure | null {
     const { violation, subject, seed } = this;
     if (violation === null) return null;
     const { labels: _, ...recorded } = this.record();
-    const { faultFreeFrom: peaceFrom } = recorded;
-    const released = { inTime: false, ...(peaceFrom !== undefined && { peaceFrom }) };
-    return { subject, seed, violation, ...released, ...recorded };
+    return { subject, seed, violation, ...recorded };
   }
 
   /** A scenario that reproduces this run, and its trace. Null if no invariant is violated. */

@@ -116,7 +116,7 @@ export class SeededRuns {
   ): Schedule {
     const context = this.contextOf(untuned);
     const played = context.supervised(() => beginProbedRuns(strategy, context).run(runSeed));
-    const { violation, world, worldSeed, faultFreeFrom = played.peaceFrom, timeline } = played;
+    const { violation, world, worldSeed, faultFreeFrom, timeline } = played;
     assertListed(violation, world.config, context.scope.checksProgress);
     const record = (changed: Subject): Recording | null => {
       const failure = this.play(changed, strategy, runSeed, new Evidence(evidence.source)).caught();

@@ -1,5 +1,5 @@
 /** `simulate` and `search`: a whole search as one line of a test. */
-export type { ReleasedFaultName as FaultName } from '../../faults/index.ts';
+export type { FaultName } from '../../faults/index.ts';
 export type { ComposeOptions } from './compose.ts';
 export type { Faults, ProgramOptions, SimulateOptions } from './options.ts';
 export { program, type Program } from './program.ts';

@@ -1,5 +1,5 @@
 /** Finds the rules among a module's exports, and what else looks like a rule. */
-import { isObject, runFact, type ReleasedRunFact, type RunFact } from '../../engine/index.ts';
+import { isObject, runFact, type RunFact } from '../../engine/index.ts';
 import type { AnyRules, RuleModule } from '../../rules/index.ts';
 import { RULE_KINDS, type RuleKind } from '../../scenario/index.ts';
 import type { Module } from './load-module.ts';
@@ -52,7 +52,7 @@ export function ruleModuleOf(one: NamedModule, all: readonly NamedModule[]): Rul
     const rules = rulesIn({ ...one, exported: reloaded() ?? {} });
     return typeof rules === 'string' ? {} : rules;
   };
-  const unchecked = uncheckedIn(one, all, text) as ReleasedRunFact[];
+  const unchecked = uncheckedIn(one, all, text);
   return { name: one.name, text, reload, unchecked };
 }
 

@@ -1,6 +1,6 @@
 /** Attacks that continue a run from its wrong step. */
 import { nodeKindOf } from '../../scenario/index.ts';
-import { attack, faultFreeAfter, isLeaderless, SearchContext } from '../../search/index.ts';
+import { attack, isLeaderless, SearchContext } from '../../search/index.ts';
 import type { SearchStrategy } from '../../search/index.ts';
 import { followSteps, type Step } from '../../trace/index.ts';
 import type { Failure } from '../failure.ts';
@@ -43,7 +43,7 @@ function attackAfter(worldSeed: string, steps: readonly Step[]): SearchStrategy 
         const onward = new SearchContext(() => world.fork(), context.scope, worldSeed);
         const played = attack.begin(onward).run(number, watch);
         const { faultFreeFrom } = played;
-        const faultFree = faultFreeFrom !== undefined && faultFreeAfter(events + faultFreeFrom);
+        const faultFree = faultFreeFrom !== undefined && { faultFreeFrom: events + faultFreeFrom };
         return { ...played, ...faultFree, events: events + played.events, worldSeed };
       },
     }),

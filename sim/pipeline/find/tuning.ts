@@ -100,7 +100,7 @@ const tune = perSubject((subject, needs: readonly string[]): Subject => {
   if (other === null) return subject;
   const paths = open.map(({ path }) => path);
   const tunedOptions = draft.at('options') === undefined ? [...paths, ['options']] : paths;
-  return withFields(other, { tunedOptions, knobs: tunedOptions });
+  return withFields(other, { tunedOptions });
 });
 
 /** The tuned options that remain in this text, such as `max_entries: 1`. */

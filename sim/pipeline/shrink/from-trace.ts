@@ -1,6 +1,6 @@
 /** The violating run of a trace, ready to be shrunk. */
 import type { Violation } from '../../engine/index.ts';
-import type { ReleasedFault, TimedFault } from '../../faults/index.ts';
+import type { TimedFault } from '../../faults/index.ts';
 import { changed, type Subject } from '../../load/run/index.ts';
 import { drawnTimeline, faultOf, nodeKindOf, removing } from '../../scenario/index.ts';
 import { stepsOf, type Trace } from '../../trace/index.ts';
@@ -48,7 +48,7 @@ export function withTimelineApart(
   if (schedule.length > 0 || byEvents || written.scenario.slow_nodes === true) return { subject };
   const fixed = entries.flatMap((entry): TimedFault[] => {
     const { at: atUs, for: forUs } = entry;
-    const fault = faultOf(entry) as ReleasedFault;
+    const fault = faultOf(entry);
     return atUs === undefined ? [] : [{ atUs, fault, ...(forUs && { forUs }) }];
   });
   if (fixed.length < entries.length) return { subject };

@@ -3,7 +3,7 @@
  * silence as a crash: the correct protocol would fail the shrunk run too.
  */
 import { EventKind, firstInTime, timed, World, type PendingEvent } from '../../engine/index.ts';
-import type { ReleasedFault, TimedFault } from '../../faults/index.ts';
+import type { Fault, TimedFault } from '../../faults/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { searchedModelOf } from '../../scenario/index.ts';
 import { isSameKind } from '../../search/shrink/index.ts';
@@ -53,7 +53,7 @@ function faultsIfPunctual({ subject, seed, steps }: Failure): TimedFault[] | nul
     beforeEvent(event: PendingEvent) {
       seen.isLate ||= firstInTime(world, event) !== null;
       if (event.kind === EventKind.fault)
-        faults.push({ atUs: event.at, fault: event.payload as ReleasedFault });
+        faults.push({ atUs: event.at, fault: event.payload as Fault });
     },
   };
   followSteps(world, steps);

@@ -58,8 +58,6 @@ export function summaryOf(
     /** The messages of the verdict's reasons. */
     doubts: messagesOf(verdict.reasons),
     fastCheck: placeInFastCheck(target, totals),
-    // A released field: no block is lost, because a dead worker's block is run again.
-    lost: [],
     story: saved && toldStory(saved),
     /** Set if the story tells a second, shorter run. */
     told: saved && toldJson(saved, saved.paths),

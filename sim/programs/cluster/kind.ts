@@ -1,6 +1,6 @@
 /** Programs as a kind of node: what the search, the shrinker and the reports need of them. */
 import { finish, mix, mixString, runFact } from '../../engine/index.ts';
-import type { Plain, RunFact, TallyKey, World } from '../../engine/index.ts';
+import type { Plain, RunFact, World } from '../../engine/index.ts';
 import { sourceLineOf } from '../linux/index.ts';
 import { runtime, type ResultCache } from '../node/index.ts';
 import {
@@ -78,7 +78,7 @@ export function programsKind(
     },
     writtenBy: (state) => (state as ProgramState).life.lastTick.diskDigest ?? null,
     cache,
-    tally: (world, scenario) => countsIn(world, scenario) as [TallyKey, number][],
+    tally: countsIn,
     fingerprint(state) {
       const { life, said, shown } = (state ?? {}) as Partial<ProgramState>;
       return [life?.hash(0), said, shown];

@@ -139,16 +139,12 @@ export interface World {
   /** A handler of the process has received an uncaught error, which has this stack. */
   swallow?(stack: string): void;
   noteUncaught?(uncaught: Uncaught): void;
-  /** @deprecated Never called: see `noteUncaught`. The released `ProgramState` leads here. */
-  failAssertion?(source: string): void;
   /** See `Outputs.order`. */
   noteCall?(call: OrderedCall): void;
   /** See `Outputs.received`. */
   noteReceived?(json: string): void;
   /** See `Outputs.answers`. */
   noteAnswer?(answer: Answer): void;
-  /** @deprecated Never called: see `noteAnswer`. The released `ProgramState` leads here. */
-  noteWrite?(statement: string, error: string | null): void;
   /** Set while a stand-in handles requests under the fault `error-reply`. */
   readonly failedRequests?: FailedRequests | undefined;
   reportHarsh(report: HarshReport): void;

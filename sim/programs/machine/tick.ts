@@ -157,8 +157,6 @@ export class Outputs implements World {
   swallowed: string | undefined;
   /** Its errors without a handler, in order. They are not in `end`, which stored traces compare. */
   uncaught?: Uncaught[];
-  /** @deprecated Never set: see `uncaught`. */
-  failedAssertion?: string;
   /**
    * If it has ended in the handler of a fatal signal: how it would have ended without that handler.
    * Stored traces compare `end`, so that stays as the process has left it.
@@ -270,8 +268,6 @@ export class Outputs implements World {
   noteUncaught(uncaught: Uncaught): void {
     (this.uncaught ??= []).push(uncaught);
   }
-  /** @deprecated Never called: see `noteUncaught`. */
-  failAssertion(_source: string): void {}
   reportHarsh(report: HarshReport): void {
     this.harsh.push(report);
     this.noteCall({ kind: 'harsh', text: report.text });

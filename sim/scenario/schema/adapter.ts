@@ -3,13 +3,7 @@ import { z } from 'zod';
 import { duration, pause, FILE_PATH } from '../../support/values/index.ts';
 import { programConfig } from './programs.ts';
 
-const adapterKinds = ['register', 'set', 'counter', 'log', 'list-append'] as const;
-
-/** Programs read the type of a scenario's `kind`, so it cannot gain `replicas`. */
-const kind = z.enum([...adapterKinds, 'replicas']) as unknown as z.ZodType<
-  (typeof adapterKinds)[number],
-  (typeof adapterKinds)[number]
->;
+const kind = z.enum(['register', 'set', 'counter', 'log', 'list-append', 'replicas']);
 
 export const hasReplicas = (workload?: { readonly kind: string }): boolean =>
   workload?.kind === 'replicas';

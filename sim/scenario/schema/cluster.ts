@@ -172,12 +172,10 @@ export const consistencyRequirement = z
   .enum(['linearizable', 'sequential', 'causal', 'eventual'])
   .describe(ABOUT_LEVEL);
 
-/** A test can also name one meaning of `causal`. Programs read the type, so it gains no member. */
+/** A test can also name one meaning of `causal`. */
 export const checkedLevel = z
   .enum([...consistencyRequirement.options, 'causal-memory', 'causal-convergence'])
-  .describe(
-    `${ABOUT_LEVEL} \`causal\` accepts both causal memory and causal convergence.`,
-  ) as z.ZodType as typeof consistencyRequirement;
+  .describe(`${ABOUT_LEVEL} \`causal\` accepts both causal memory and causal convergence.`);
 
 export const problemType = z
   .enum(['consensus', 'replication', 'partitioning', 'transaction', 'conflict_resolution'])

@@ -236,9 +236,6 @@ export const machineNames = ['harsh', 'linux', 'mild'] as const;
 
 export type MachineName = (typeof machineNames)[number];
 
-type Released<Mapping> = 'harsh' | 'mild' | Mapping;
-
-/** Programs read the types of scenarios, so those know `linux` only as `{ linux: true }`. */
 export const machineConfig = z
   .union([z.enum(machineNames), mapping], {
     error: `expected harsh, linux, mild, or true or false for each of ${behaviourNames.join(', ')}`,
@@ -248,10 +245,7 @@ export const machineConfig = z
       'a run has. linux: the same, but only what Linux does with ext4 and Ethernet. mild: none. ' +
       'A mapping sets individual behaviours.',
   )
-  .transform((value) => (value === 'linux' ? { linux: true } : value)) as z.ZodType<
-  Released<z.output<typeof mapping>>,
-  Released<z.input<typeof mapping>>
->;
+  .transform((value) => (value === 'linux' ? { linux: true } : value));
 
 export type MachineConfig = z.output<typeof machineConfig>;
 

@@ -12,10 +12,10 @@ const supervisor = z.strictObject({
     .describe('A program that never listens has started after this time without faults: 1s.'),
 });
 
-/** Programs read `restart` as a duration, so its type hides the mapping: use `supervisorOf`. */
+/** Read it with `supervisorOf`. */
 export const restart = z.union([duration, supervisor], {
   error: "expected a duration such as '1s', or { after: '1s', only: 'start' }",
-}) as z.ZodType as typeof duration;
+});
 
 type Supervisor = z.output<typeof supervisor>;
 

@@ -1,11 +1,5 @@
 /** Parses the steps of a schedule. */
-import {
-  faultKinds,
-  verbKinds,
-  type Condition,
-  type Fault,
-  type ReleasedFault,
-} from '../../faults/index.ts';
+import { faultKinds, verbKinds, type Condition, type Fault } from '../../faults/index.ts';
 import { conditionHelp, parseCondition } from './condition.ts';
 import { durationAdvice, parseDuration } from '../../support/values/index.ts';
 import {
@@ -24,7 +18,7 @@ export type ScriptStep =
   | { readonly type: 'run'; readonly forUs: number; readonly isSkipped?: true }
   | { readonly type: 'run-until'; readonly condition: Condition }
   /** As in a `TimedFault`, it may be any `Fault`. */
-  | { readonly type: 'fault'; readonly fault: ReleasedFault };
+  | { readonly type: 'fault'; readonly fault: Fault };
 
 const EVENT_VERBS = ['deliver', 'fire', 'hold', 'drop', 'duplicate'] as const;
 export const VERBS: readonly string[] = [
@@ -126,7 +120,7 @@ function parseNodeFault(
   if (words.length === 0) return `expected a node after "${kind}"`;
   const isCut = faultKinds[kind].form.names === 'links';
   const problem = firstProblem(words, names, isCut ? linkEndProblem : nodeProblem);
-  return problem ?? { type: 'fault', fault: { kind, nodes: words } as ReleasedFault };
+  return problem ?? { type: 'fault', fault: { kind, nodes: words } as Fault };
 }
 
 /** `partition n1 n2 | n3 n4 n5` */
@@ -146,7 +140,7 @@ function parseExpire([node, timer, ...more]: readonly string[], names: Names): S
   if (node === undefined || timer === undefined || more.length > 0) {
     return 'expected a node and a timer, as in "expire n1 election"';
   }
-  const fault = { kind: 'expire', node, timer } as Fault as ReleasedFault;
+  const fault = { kind: 'expire', node, timer } as Fault;
   return plainNodeProblem(node, names) ?? { type: 'fault', fault };
 }
 
@@ -155,7 +149,7 @@ function parseCutBroadcast(words: readonly string[], names: Names): ScriptStep |
   if (node === undefined || !/^[1-9]\d{0,5}$/.test(sent) || words.length > 2) {
     return 'expected a node and how many messages it still sends, as in "cut-broadcast n1 1"';
   }
-  const fault = { kind: 'cut-broadcast', node, sent: Number(sent) } as Fault as ReleasedFault;
+  const fault = { kind: 'cut-broadcast', node, sent: Number(sent) } as Fault;
   return plainNodeProblem(node, names) ?? { type: 'fault', fault };
 }
 

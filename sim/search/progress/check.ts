@@ -15,7 +15,7 @@ import { everyMemberDecides, IDLE_PROGRESS, isMemberCheck } from '../../faults/i
 import { LOG_STAYS_BEHIND, MEMBER_PROGRESS, namesMemberProgress } from '../../faults/index.ts';
 import { hasLog, PROGRESS } from '../../faults/index.ts';
 import { hasOnlyOurCode, type Scope } from '../scope.ts';
-import { faultFreeAfter, type Played, type Watch } from '../search-strategy.ts';
+import { type Played, type Watch } from '../search-strategy.ts';
 import { adoptWarnings } from './bare-quorum.ts';
 import { availableNodes } from './core.ts';
 import { askFurther, askMembers, awaitIdleMembers, playPhase, watchWith } from './demands.ts';
@@ -64,13 +64,13 @@ function withPhase(played: Played, plan: Plan, watch?: Watch): [Played, boolean]
   const eventsIn = (one: World): number => one.counters.events - ended.counters.events;
   watch?.(world);
   loseAsPlanned(world, taken);
-  const faultFree = faultFreeAfter(played.events + eventsIn(world));
+  const faultFreeFrom = played.events + eventsIn(world);
   const isInTime = world.violation === null && playPhase(world, taken);
   const violation = world.violation ?? world.finish();
   if (twin) adoptWarnings(world, twin.world);
   if (twin && taken === plan) adoptOutcomes(world, twin.world);
   const events = played.events + eventsIn(world) + (twin ? eventsIn(twin.world) : 0);
-  return [{ events, violation, world, worldSeed, ...faultFree }, isInTime];
+  return [{ events, violation, world, worldSeed, faultFreeFrom }, isInTime];
 }
 
 /**
@@ -116,7 +116,7 @@ function withCommands(played: Played, check: Check, watch?: Watch): Played {
   }
   // Only now is it known that the commands belong to the run's story.
   if (watch !== undefined) askOnCopy(world, check, watch);
-  const faultFree = plan.hasPhase && faultFreeFrom !== undefined && faultFreeAfter(faultFreeFrom);
+  const faultFree = plan.hasPhase && faultFreeFrom !== undefined && { faultFreeFrom };
   const failed: Played = { events, violation, world: asked.world, worldSeed, ...faultFree };
   if (repeat === undefined) return failed;
   return { ...failed, repeat: (again) => withCommands(repeat(again), check, again) };

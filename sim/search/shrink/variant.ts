@@ -12,7 +12,6 @@ export type LinkFaults = 'as configured' | 'doubled' | 'calm';
 export interface Variant {
   readonly nodes: number;
   readonly clients: number;
-  /** The link faults; the field keeps the name under which it was released. */
   readonly weather: LinkFaults;
   /** Writes are durable immediately, so there are no disk events. */
   readonly instantDisk: boolean;

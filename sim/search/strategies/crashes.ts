@@ -12,7 +12,7 @@ import {
   endSearchFaults,
 } from '../../engine/index.ts';
 import { excuseIn, shuffled, wholePhaseUs } from '../../faults/index.ts';
-import { faultFreeAfter, type SearchStrategy } from '../search-strategy.ts';
+import { type SearchStrategy } from '../search-strategy.ts';
 import { spareMonitorsOfAllNodes } from '../progress/bare-quorum.ts';
 import { awaitAnswers } from '../progress/waits.ts';
 import { Rng } from '../rng.ts';
@@ -56,11 +56,11 @@ export const crashes: SearchStrategy = {
         const isBack = i + 1 < count || rng.below(LAST_RESTARTS_ONE_IN) === 0;
         if (isBack) perform(world, { kind: 'restart', nodes: world.nodeIds.slice(node, node + 1) });
       }
-      const faultFree = faultFreeAfter(world.counters.events);
+      const faultFreeFrom = world.counters.events;
       endWithoutFaults(world, context.scope);
       if (world.violation === null) world.finish();
       const { violation, counters } = world;
-      return { events: counters.events, violation, world, worldSeed, ...faultFree };
+      return { events: counters.events, violation, world, worldSeed, faultFreeFrom };
     },
   }),
 };

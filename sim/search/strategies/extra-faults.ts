@@ -13,7 +13,7 @@ import { perform } from '../progress/end-faults.ts';
 import { checkBehindCut } from '../progress/lasting-cut.ts';
 import { Rng } from '../rng.ts';
 import type { Scope } from '../scope.ts';
-import { faultFreeAfter, finishRun } from '../search-strategy.ts';
+import { finishRun } from '../search-strategy.ts';
 import type { Played, SearchContext, SearchStrategy, Watch } from '../search-strategy.ts';
 import { endWithoutFaults } from './crashes.ts';
 import { mayHaveBackedOff, owesProgress, withProgressCheck } from './end-run.ts';
@@ -96,10 +96,10 @@ class Run {
       else this.inject(kind);
     }
     this.passUntil(() => world.nextTime() > this.endUs, Infinity);
-    const faultFree = faultFreeAfter(world.counters.events);
+    const faultFreeFrom = world.counters.events;
     const ended = (): Played => ({
       ...finishRun(context, number, world, world.counters.events),
-      ...faultFree,
+      faultFreeFrom,
     });
     const mayCheck = world.violation === null && !mayHaveBackedOff(context, world);
     const mayCut = mayCheck && kinds.includes('lasting-cut') && world.faultsPending === 1;

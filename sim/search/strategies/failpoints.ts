@@ -4,7 +4,7 @@
  */
 import type { FileCall, World } from '../../engine/index.ts';
 import { FAULTY_SHARE, kindOfEffect, pick, programOf } from '../../faults/index.ts';
-import type { Draw, FaultModel, ReleasedFault, TimedFault } from '../../faults/index.ts';
+import type { Draw, Fault, FaultModel, TimedFault } from '../../faults/index.ts';
 import type { Played, RunTimeline } from '../search-strategy.ts';
 import type { Setting } from './setting.ts';
 
@@ -48,9 +48,9 @@ export function withFailpoints(usual: Played, setting: Setting, draw: Draw): Run
     const nodes = [node];
     const nth = 1 + draw(calls);
     const withinUs = 1000 * Math.min(restMs, WITHIN_MS);
-    const fault: object = { kind: 'failpoint', nodes, before, file, nth, effect, withinUs };
+    const fault: Fault = { kind: 'failpoint', nodes, before, file, nth, effect, withinUs };
     const length = effect !== 'fail' && { forUs: 1000 * forMs };
-    const entry = { atUs: Math.max(0, atUs - 1), ...length, fault: fault as ReleasedFault };
+    const entry = { atUs: Math.max(0, atUs - 1), ...length, fault };
     // Unlike one failing call, a full disk also refuses the retries, and spares a preallocated log.
     if (
       setting.testsServer &&

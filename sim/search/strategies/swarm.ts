@@ -12,7 +12,7 @@ import {
   randomLies,
   randomPartitions,
 } from '../../faults/index.ts';
-import type { PlanConfig, PlannedFault, ReleasedFault } from '../../faults/index.ts';
+import type { PlanConfig, PlannedFault } from '../../faults/index.ts';
 import { withPlan, type SearchStrategy } from '../search-strategy.ts';
 import { awaitOpenChecks } from '../progress/waits.ts';
 import { Rng } from '../rng.ts';
@@ -77,16 +77,13 @@ const tornWrites: PlannedFault = {
   mostUs: HEAL_AT_US,
 };
 
-/** Programs can read a swarm's faults, and it plans none of the kinds that they do not know. */
-type SwarmFault = Omit<PlannedFault, 'fault'> & { readonly fault: ReleasedFault };
-
 /** Chooses the kinds of faults of a run, and their rates. */
 export function swarmPlan(
   nodes: number,
   seed: number,
   isByzantine = false,
   isProcess = false,
-): Omit<PlanConfig, 'faults'> & { readonly faults: readonly SwarmFault[] } {
+): PlanConfig {
   const rng = new Rng(seed);
   const parts = planParts.filter(() => rng.below(PART_ONE_IN) === 0);
   // Programs need no surviving majority, so even a single server may crash.
@@ -100,6 +97,5 @@ export function swarmPlan(
   const more = isProcess ? processParts.filter(() => rng.below(PART_ONE_IN) === 0) : [];
   const ends = ordinaryFaults(nodes, more, 1 + rng.below(SLOWEST), limit);
   const tears = isProcess && parts.includes('disks') ? [tornWrites] : [];
-  const all = [...faults, ...cuts, ...lies, ...ends, ...tears];
-  return { faults: all as SwarmFault[], healAtUs: HEAL_AT_US };
+  return { faults: [...faults, ...cuts, ...lies, ...ends, ...tears], healAtUs: HEAL_AT_US };
 }

@@ -99,14 +99,12 @@ export const commandValue = z
   .union([z.string(), z.number()], { error: 'expected text or a number' })
   .describe('A key or a value: text or a number.');
 
-/** A field of a scripted request. Programs read the types of scenarios, so those know no list. */
+/** A field of a scripted request. */
 export const requestField = z
   .union([z.string(), z.number(), z.array(commandValue)], {
     error: 'expected text or a number',
   })
-  .describe(
-    'Text or a number. A class also takes a list of those.',
-  ) as unknown as typeof commandValue;
+  .describe('Text or a number. A class also takes a list of those.');
 
 /** A non-empty text. */
 export const prose = z.string().min(1);

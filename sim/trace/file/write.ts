@@ -18,11 +18,6 @@ export class TraceWriter {
     return this.frames.event(event, packValue);
   }
 
-  /** The same as `event`. */
-  soundEvent(event: TraceEvent): boolean {
-    return this.event(event);
-  }
-
   snapshot(snapshot: Snapshot): void {
     this.frames.value(FrameType.snapshot, snapshot.shared ? compactSnapshot(snapshot) : snapshot);
   }

@@ -46,7 +46,7 @@ export function scaleDown(asked: Advice): ScaledAdvice {
   const limits = limitsOf(asked.situation, situation);
   const smaller = participantsOf(protocol, situation);
   const configuration = configurationOf(asked, smaller);
-  const advice = { ...asked, participants: smaller, acting: smaller, configuration };
+  const advice = { ...asked, participants: smaller, configuration };
   const isExact = JSON.stringify(configuration) === JSON.stringify(asked.configuration);
   const remarks = remarksOn(asked, advice);
   if (smaller.nodes === participants.nodes) return { advice, isExact, remarks, limits };

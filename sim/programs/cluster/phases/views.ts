@@ -29,25 +29,29 @@ interface RedisView {
   readonly scard: Command<number>;
   readonly zcard: Command<number>;
   readonly ttl: Command<number>;
+  readonly dbsize: Command<number>;
+  readonly hexists: Command<number>;
+  readonly hlen: Command<number>;
+  readonly pttl: Command<number>;
+  readonly sismember: Command<number>;
+  readonly xlen: Command<number>;
+  readonly zcount: Command<number>;
+  readonly hkeys: Command<string[]>;
+  readonly hvals: Command<string[]>;
+  readonly zrangebyscore: Command<string[]>;
+  readonly zrevrange: Command<string[]>;
+  readonly lindex: Command<string | null>;
+  readonly zscore: Command<string | null>;
+  readonly hmget: Command<(string | null)[]>;
+  readonly mget: Command<(string | null)[]>;
+  readonly xrange: Command<[id: string, fields: string[]][]>;
 }
-
-/** Further commands that read. Tests build values of `RedisView`, so that type cannot gain them. */
-type RedisReads = Readonly<
-  Record<
-    'dbsize' | 'hexists' | 'hlen' | 'pttl' | 'sismember' | 'xlen' | 'zcount',
-    Command<number>
-  > &
-    Record<'hkeys' | 'hvals' | 'zrangebyscore' | 'zrevrange', Command<string[]>> &
-    Record<'lindex' | 'zscore', Command<string | null>> &
-    Record<'hmget' | 'mget', Command<(string | null)[]>> &
-    Record<'xrange', Command<[id: string, fields: string[]][]>>
->;
 
 /** By the name of the stand-in. */
 export interface StandInViews {
   readonly http: HttpView;
   readonly postgres: PostgresView;
-  readonly redis: RedisView & RedisReads;
+  readonly redis: RedisView;
   readonly s3: S3View;
   readonly smtp: SmtpView;
 }

@@ -200,7 +200,6 @@ async function specsOfBuild(
       ...(turns > 0 && { form }),
       warmUpMs: launch.warmUpMs ?? 0,
       isUnderTest: underTest !== false,
-      known: typeof underTest === 'object' ? underTest.known : [],
     };
     specs.push({
       id: host,

@@ -23,8 +23,6 @@ export interface RunningServer {
   readonly form?: readonly (readonly string[])[];
   readonly warmUpMs?: number;
   readonly isUnderTest: boolean;
-  /** The texts of `under_test.known`. A released field: the checks read the world's `known`. */
-  readonly known: readonly string[];
 }
 
 export interface ServerLog {

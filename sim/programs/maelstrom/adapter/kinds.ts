@@ -154,7 +154,7 @@ const listAppend: Kind = {
       ),
 };
 
-export const kinds: Readonly<Record<AdapterWorkload['kind'], Kind>> = {
+export const kinds: Readonly<Record<Exclude<AdapterWorkload['kind'], 'replicas'>, Kind>> = {
   register,
   set,
   counter,

@@ -1,4 +1,5 @@
 /** All that stays the same in the runs of one workload. */
+import { assert } from '../../../engine/index.ts';
 import { CLIENT, databaseOf, hostNames, maelstromConfig } from '../../../scenario/index.ts';
 import type { AdapterWorkload, MaelstromConfig, ProgramsConfig } from '../../../scenario/index.ts';
 import type { AdapterSource } from '../../cluster/index.ts';
@@ -29,6 +30,7 @@ export function testOf(
   source: AdapterSource,
 ): Test {
   const hostsOf = (name = ''): string[] => hostNames({ [name]: programs[name] ?? {} });
+  assert(config.kind !== 'replicas', 'replicas have a workload of their own');
   const kind = kinds[config.kind];
   const clients = hostsOf(CLIENT);
   const settings = maelstromConfig.parse({

@@ -164,9 +164,6 @@ export class Instance extends EventLoop implements Running {
     this.dispose();
     throw EXIT;
   }
-  checkAnswers(writes: number): void {
-    this.checkLimit('answers', writes);
-  }
   print(stream: 'stdout' | 'stderr', text: string, end = '\n'): void {
     this.checkLimit('printed', (this.printed += text.length));
     this.checkLimit('lines', ++this.lines);

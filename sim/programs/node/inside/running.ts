@@ -50,9 +50,7 @@ export interface Running extends Machine {
   survivesEvent?(error: unknown): boolean;
   rejected(reason: unknown, promise: unknown): void;
   exit(code: number): never;
-  checkLimit(limit: Exclude<Limit, 'answers'>, amount: number): void;
-  /** Apart from the other limits, whose names are part of a released type. */
-  checkAnswers(writes: number): void;
+  checkLimit(limit: Limit, amount: number): void;
   /** `end`: the line break that belongs after the text, if any. */
   print(stream: 'stdout' | 'stderr', text: string, end?: string): void;
   finish(end: End): void;

@@ -32,7 +32,7 @@ export class Growth {
   wrote(): void {
     this.writes++;
     if (this.bytesIn.count >= DOUBLINGS && this.writesOut.count >= DOUBLINGS)
-      running().checkAnswers(this.writes);
+      running().checkLimit('answers', this.writes);
   }
   flushed(): void {
     this.bytesIn.note(this.bytes);
