@@ -23,8 +23,8 @@ const files = folders
   .filter((path) => !path.startsWith('scripts/tools/'))
   // These folders imitate users' projects, which have their own style.
   .filter((path) => !/^test\/outside\/\w+\/project\//.test(path))
-  // A stored campaign has the hash of this file, so it cannot get its first comment.
-  .filter((path) => path !== 'test/released/47b30db5/rules.mjs')
+  // What releases have stored never changes.
+  .filter((path) => !/^test\/released\/[^/]+\//.test(path))
   .toSorted((a, b) => (a < b ? -1 : 1))
   .map((path) => read(load(path)));
 

@@ -57,11 +57,6 @@ function checkExports(file: Source): Finding[] {
     'test/examples/election/node.ts',
     'test/faults/table/witnesses/class.ts',
     'test/helpers/tier-runner.ts',
-    'test/released/3513c496/twice.mjs',
-    'test/released/35beddcf/loaded.mjs',
-    'test/released/clients-0.13.0/fixed-leader.mjs',
-    'test/released/e6be4aa7/forgets.mjs',
-    'test/released/histories-0.13.0/lost-add.mjs',
   ];
   if (loaded.some((place) => isIn(file.path, place))) return [];
   return find(file, /\bexport\s+default\b|\bas\s+default\b/g, () => 'export it by its name');

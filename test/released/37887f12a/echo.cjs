@@ -1,0 +1,8 @@
+// A Maelstrom node that answers every echo with the same text.
+require('node:readline')
+  .createInterface({ input: process.stdin })
+  .on('line', (line) => {
+    const { src, dest, body } = JSON.parse(line);
+    const reply = { type: `${body.type}_ok`, in_reply_to: body.msg_id, echo: 'hello' };
+    console.log(JSON.stringify({ src: dest, dest: src, body: reply }));
+  });

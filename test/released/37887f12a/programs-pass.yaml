@@ -1,0 +1,10 @@
+name: a service without faults
+programs:
+  api: { run: ./api.mjs, env: { API_TOKEN: made-up-token-7d41c0 } }
+  app: { run: ./app.mjs, after: [api], env: { API_TOKEN: made-up-token-7d41c0 } }
+client: ./client.mjs
+clients: 1
+checks: [no-exit, recovery, no-hang, graceful-shutdown]
+separate_packages: [immer]
+duration: 300ms
+seed: 1

@@ -1,0 +1,3 @@
+name: Raft without a bug
+protocol: raft
+cluster_config: { nodes: 3 }

@@ -1,0 +1,27 @@
+name: Raft with every retired key
+protocol: raft
+cluster_config: { nodes: 3 }
+mutants: [ vote-not-persisted ]
+earlier_bugs: [ learner-outruns-voters ]
+earlier_faults: true
+retry: { earlier_client: true }
+strict: '0.13.0'
+network_assumptions:
+  loss: 0
+  duplicate: 0
+  partition_probability: 0
+disk:
+  sync_ms: 0
+seed: run/2
+schedule:
+  - fire n3 election
+  - deliver n2<-n3 RequestVote
+  - deliver n3<-n2 RequestVoteReply
+  - crash n2
+  - restart n2
+  - fire n1 election
+  - deliver n2<-n1 RequestVote
+  - deliver n1<-n2 RequestVoteReply
+after_schedule: stop
+expect:
+  raft/election-safety: violates
