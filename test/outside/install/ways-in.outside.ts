@@ -34,7 +34,7 @@ async function installed(manager: Manager, source: 'tarball' | 'git', major: num
   expect(await project.run('node --version')).toContain(`v${major}.`);
   const filled = (text: string) =>
     text
-      .replace('/path/to/schism-0.14.0.tgz', sources.tarball)
+      .replace('/path/to/schism-0.15.0.tgz', sources.tarball)
       .replace(/git\+https:\S+/, sources.git);
   const [pnpmSettings = '', yarnSettings = ''] = blocks(page, 'yaml');
   if (manager === 'pnpm' && source === 'git')
