@@ -3,6 +3,7 @@ import type { Finding, Invariant, Monitor, NodeView } from '../sim/engine/index.
 import type { World, WorldView } from '../sim/engine/index.ts';
 import { areConnected, isSplit } from './history/index.ts';
 
+/** The options of `termination`. */
 export interface TerminationOptions {
   /** True if a bare quorum of running nodes must decide. False if the protocol needs all nodes. */
   readonly needsOnlyQuorum: boolean;

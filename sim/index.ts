@@ -1,5 +1,4 @@
-/** One import for the usual: to test programs, to search a scenario, to judge a history. */
-export { check, register } from '../invariants/history/index.ts';
+/** The public names of `schism`. */
 export { program, search, simulate } from './frontends/simulate/index.ts';
 export type {
   ClientTools,
@@ -33,4 +32,4 @@ export type {
   TransactionStep,
 } from './programs/maelstrom/index.ts';
 export type { ReplicaAdapter } from './programs/replicas/index.ts';
-export { NoEffect, observe } from './programs/node/observe.ts';
+export { NoEffect } from './programs/node/observe.ts';

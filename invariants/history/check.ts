@@ -22,7 +22,7 @@ import { consistencyNamed, levelNamed } from './transactions/level-names.ts';
 export type TransactionModel = 'list-append' | 'rw-register';
 
 /** Consistency levels of single operations; transactions also take the names of `levels`. */
-export const consistencies = [
+const consistencies = [
   'linearizable',
   'sequential',
   'causal',
@@ -34,6 +34,7 @@ export const consistencies = [
   'eventual',
 ] as const;
 
+/** The options of `check`: the consistency level, and the budget. */
 export interface CheckRequest extends CheckOptions {
   /** Default: linearizable, for transactions strict-serializable. */
   readonly consistency?: string;
@@ -45,8 +46,8 @@ export interface CheckRequest extends CheckOptions {
 export class ConsistencyError extends Error {}
 
 /**
- * Checks a history against a model. Costs and sources are in README.md. Throws a
- * ConsistencyError when the consistency is unknown or makes no sense for the model.
+ * Checks a history against a model. Throws a ConsistencyError when the consistency is unknown or
+ * makes no sense for the model.
  */
 export function check<State, Input, Output>(
   history: History<Input, Output>,

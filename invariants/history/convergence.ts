@@ -1,50 +1,14 @@
-/** Eventual convergence, checked on replica states or on client reads. */
+/** Eventual convergence, checked on the reads of clients. */
 import { merged } from '../../sim/engine/index.ts';
 import type { History, Value } from '../../sim/history/index.ts';
 import { evidenceOf } from './evidence.ts';
 import { label } from './explain.ts';
 import { shrink } from './minimize.ts';
-import { type Model, canonical, valueKey } from './model.ts';
+import { type Model, valueKey } from './model.ts';
 import { DIRTY_READ, DIVERGENCE, INVENTED_VALUE } from './names/anomaly.ts';
 import { type CheckOptions, type CheckResult, type Verdict, budgetOf } from './result.ts';
 import { weakenFor } from './weaken.ts';
 import { NO_FINAL_READS } from './undecided.ts';
-
-/** What the simulator knows of one live replica at the end of a run. */
-export interface Replica {
-  readonly node: string;
-  /** Equal for equal states. */
-  readonly digest: string;
-  /** The updates it has applied, by name; for strong convergence. */
-  readonly applied?: readonly string[];
-}
-
-/**
- * White-box check. After quiescence all live replicas must be equal. At any time, equal sets of
- * applied updates must give equal states (strong convergence). Before quiescence, other differences
- * give `unknown`. O(n log n).
- */
-export function checkReplicas(
-  replicas: readonly Replica[],
-  isQuiescent: boolean,
-): { readonly verdict: Verdict; readonly because: readonly string[] } {
-  const byUpdates = new Map<string, Replica>();
-  for (const replica of replicas) {
-    if (replica.applied === undefined) continue;
-    const updates = canonical([...replica.applied].sort((a, b) => (a < b ? -1 : a > b ? 1 : 0)));
-    const other = byUpdates.get(updates);
-    if (other !== undefined && other.digest !== replica.digest) {
-      const because = `${other.node} and ${replica.node} applied the same updates and differ.`;
-      return { verdict: 'invalid', because: [because] };
-    }
-    byUpdates.set(updates, replica);
-  }
-  const [first, ...rest] = replicas;
-  const different = rest.find(({ digest }) => digest !== first?.digest);
-  if (different === undefined) return { verdict: isQuiescent ? 'valid' : 'unknown', because: [] };
-  const because = [`${first?.node} and ${different.node} differ.`];
-  return { verdict: isQuiescent ? 'invalid' : 'unknown', because };
-}
 
 export interface ConvergenceOptions extends CheckOptions {
   /** The time after which no update was in flight. Default: unknown. */
@@ -52,7 +16,7 @@ export interface ConvergenceOptions extends CheckOptions {
 }
 
 /**
- * Black-box check for registers. Reads after quiescence must agree per key and return a written
+ * For registers. Reads after quiescence must agree per key and return a written
  * value, or a list of concurrent versions. The verdict is `unknown` if the run ended before
  * quiescence or has no read after it. O(n).
  */

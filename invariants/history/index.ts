@@ -7,16 +7,13 @@
  * ```
  */
 export { checkAsRead } from './as-read.ts';
-export { checkCausal } from './causal/check.ts';
-export type { CausalLevel } from './causal/patterns.ts';
-export { check, checkAndName, questionOf, consistencies, ConsistencyError } from './check.ts';
+export { check, checkAndName, questionOf, ConsistencyError } from './check.ts';
 export type { CheckRequest, TransactionModel } from './check.ts';
-export { checkConvergence, checkReplicas, type Replica } from './convergence.ts';
 export { hasLostUpdates } from './eventual/losses.ts';
 export { evidenceOf } from './evidence.ts';
 export { describeOperation } from './explain.ts';
 export { checkLinearizable } from './linearizable/check.ts';
-export { canonical, type Access, type Foreseen, type Foresight, type Model } from './model.ts';
+export { canonical, type Access, type Model } from './model.ts';
 export { appendString } from './models/append-string.ts';
 export { bank } from './models/bank.ts';
 export { counter } from './models/counter.ts';
@@ -25,16 +22,12 @@ export { fencedLock, mutex } from './models/lock.ts';
 export { queue } from './models/queue.ts';
 export { casRegister, map, register } from './models/register.ts';
 export { set } from './models/set.ts';
-export { transactions } from './models/transaction.ts';
 export { historyInvariants } from './monitor.ts';
 export { recordedHistory } from './of-programs.ts';
 export { contentKey, plainKey } from './plain-key.ts';
-export type { CheckOptions, CheckResult, Counterexample, Verdict } from './result.ts';
+export type { CheckResult, Counterexample, Verdict } from './result.ts';
 export { checkSequential } from './sequential/check.ts';
-export { checkSession, sessionGuarantees } from './session.ts';
 export { checkListAppend, type TransactionResult } from './transactions/check-list-append.ts';
-export { checkRwRegister } from './transactions/check-rw-register.ts';
-export { levels } from './transactions/levels.ts';
 export { APPLIED_TWICE, DIRTY_READ, INVENTED_VALUE, LOST_WRITE } from './names/anomaly.ts';
 export { firstOf, inWholeHistory, named, type Anomaly, type Question } from './names/anomaly.ts';
 export { acceptsFailures, findingOfAnomaly } from './names/finding.ts';

@@ -1,6 +1,7 @@
 /** The result of a history checker: valid, invalid with a counterexample, or unknown. */
 import { alwaysContinue, type History, type Value } from '../../sim/history/index.ts';
 
+/** Whether a history meets the level. It is `unknown` if the checker cannot decide. */
 export type Verdict = 'valid' | 'invalid' | 'unknown';
 
 /** The result of a checker. */

@@ -9,10 +9,12 @@ const switchRules = {
   releasesAll: true,
 };
 
+/** The rules of the correct protocol. Replace one to see what depends on it. */
 export const paperRules = { ...rightRules, ...switchRules };
 
 export type AllRules = RulesOf<typeof paperRules>;
 
+/** The rules that a caller passes. Those that it leaves out are `paperRules`. */
 export type BroadcastRules = Partial<AllRules>;
 
 const bugs: Bugs<typeof switchRules, typeof steps> = {
@@ -21,6 +23,7 @@ const bugs: Bugs<typeof switchRules, typeof steps> = {
   }),
 };
 
+/** Builds the protocol from a set of rules, by default the correct ones. */
 export function broadcast(given: BroadcastRules = paperRules): Broadcast {
   const rules: AllRules = { ...paperRules, ...given };
   const protocol = build(rules, withSwitches(steps, switchRules, bugs, rules));

@@ -5,6 +5,7 @@ import { paperRules, type ChainRules as AllRules } from './rules.ts';
 
 export { paperRules };
 
+/** The rules that a caller passes. Those that it leaves out are `paperRules`. */
 export type ChainRules = Partial<AllRules>;
 
 /** Builds the protocol from a set of rules, by default the paper's. */

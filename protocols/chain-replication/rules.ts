@@ -4,6 +4,7 @@
  */
 import type { ChainOptions } from './options.ts';
 
+/** The rules of the correct protocol. Replace one to see what depends on it. */
 export const paperRules = {
   /** §3: the master numbers chains by epoch. Messages from another epoch are ignored. */
   isFenced: (epoch: number, ownEpoch: number): boolean => epoch !== ownEpoch,

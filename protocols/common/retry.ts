@@ -1,7 +1,7 @@
 /** Client retries (retry_config): attempt limit, backoff, error codes and idempotency keys. */
 import type { Command, RequestId } from '../../sim/engine/index.ts';
 
-/** A type alias, not an interface, so that it type-checks as plain data. */
+/** How a client retries. It is a type alias, so that it type-checks as plain data. */
 export type RetryConfig = {
   /** The maximum number of sends per request, including the first. */
   readonly maxAttempts: number;
@@ -16,7 +16,7 @@ export type RetryConfig = {
   readonly abortOn: readonly string[];
 };
 
-/** The default retry_config. */
+/** The retries of a client whose scenario sets none. */
 export const defaultRetry: RetryConfig = Object.freeze({
   maxAttempts: 10,
   initialDelayMs: 50,

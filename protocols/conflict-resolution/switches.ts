@@ -17,10 +17,12 @@ const switchRules = {
   awaitsAcknowledgement: true,
 };
 
+/** The rules of the correct protocol. Replace one to see what depends on it. */
 export const paperRules = { ...rightRules, ...switchRules };
 
 export type AllRules = RulesOf<typeof paperRules>;
 
+/** The rules that a caller passes. Those that it leaves out are `paperRules`. */
 export type ConflictRules = Partial<AllRules>;
 
 /** Builds the protocol from a set of rules, by default the papers'. */

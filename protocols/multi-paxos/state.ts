@@ -30,6 +30,7 @@ type OwnWrite =
       readonly slot: number;
     };
 
+/** The state of a Multi-Paxos node, for rules and invariants that read it. */
 export interface MultiPaxosState {
   // Acceptor state, persisted.
   promised: Ballot;

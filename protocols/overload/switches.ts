@@ -12,9 +12,11 @@ const switchRules = {
   resumesAfterShedding: true,
 };
 
+/** The rules of the correct protocol. Replace one to see what depends on it. */
 export const paperRules = { ...rightRules, ...switchRules };
 
 export type AllRules = RulesOf<typeof paperRules>;
+/** The rules that a caller passes. Those that it leaves out are `paperRules`. */
 export type OverloadRules = Partial<AllRules>;
 
 const bugs: Bugs<typeof switchRules, Overload> = {
@@ -34,6 +36,7 @@ const bugs: Bugs<typeof switchRules, Overload> = {
   }),
 };
 
+/** Builds the protocol from a set of rules, by default the correct ones. */
 export function overload(given: OverloadRules = paperRules): Overload {
   const rules: AllRules = { ...paperRules, ...given };
   const protocol = withSwitches(build(rules), switchRules, bugs, rules);

@@ -2,6 +2,7 @@
 import { assert } from '../../sim/engine/index.ts';
 import { hashOfKey, hashOfPlace } from './hashing.ts';
 
+/** The options of a `ConsistentHashRing`. */
 export interface RingOptions {
   /** Ring positions for a node of weight 1. More positions balance better but cost memory. */
   readonly virtualNodes: number;

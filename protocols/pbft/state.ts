@@ -60,6 +60,7 @@ type PendingRead = { readonly request: SignedRequest; readonly after: number };
 /** When a client first repeated an executed request, in a view that another replica had left. */
 type Repetition = RequestId & { readonly view: number; readonly sinceMs: number };
 
+/** The state of a PBFT replica, for rules and invariants that read it. */
 export interface PbftState {
   // Persistent state: sent messages depend on it, so it must survive a crash.
   view: number;

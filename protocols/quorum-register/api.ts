@@ -5,6 +5,7 @@ import { paperRules, switchedRegister, type AllRules } from './switches.ts';
 
 export { paperRules };
 
+/** The rules that a caller passes. Those that it leaves out are `paperRules`. */
 export type RegisterRules = Partial<AllRules>;
 
 /** Builds the protocol from a set of rules, by default the papers'. */

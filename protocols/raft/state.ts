@@ -128,6 +128,7 @@ export interface ReadState {
   waiting: Read[];
 }
 
+/** The state of a Raft server, for rules and invariants that read it. */
 export interface RaftState {
   // Persistent state on all servers.
   currentTerm: number;

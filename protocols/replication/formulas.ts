@@ -1,5 +1,6 @@
 /** Formulas for the latency of synchronous and the lag of asynchronous replication. */
 
+/** The replicas that `simulateSyncReplication` takes. */
 export interface SyncReplication {
   /** The number of replicas that a write waits for. Must equal the number of latencies. */
   readonly replicas: number;
@@ -7,6 +8,7 @@ export interface SyncReplication {
   readonly latenciesMs: readonly number[];
 }
 
+/** The rates that `simulateAsyncReplication` takes. */
 export interface AsyncReplication {
   /** Writes per second at the primary, and writes applied per second at the replica. */
   readonly writeRate: number;

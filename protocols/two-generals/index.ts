@@ -27,6 +27,7 @@ export interface GeneralsState {
   readonly options: GeneralsOptions;
 }
 
+/** The rules of the correct protocol. Replace one to see what depends on it. */
 export const paperRules = {
   /**
    * To be certain, a general must know that the other will attack. But the last message that he
@@ -40,10 +41,12 @@ export const paperRules = {
 };
 
 export type AllRules = RulesOf<typeof paperRules>;
+/** The rules that a caller passes. Those that it leaves out are `paperRules`. */
 export type GeneralsRules = Partial<AllRules>;
 export type TwoGenerals = Protocol<GeneralsState, Messenger, GeneralsTimer, GeneralsOptions>;
 type GeneralsEffects = Effects<Messenger, GeneralsTimer>;
 
+/** Builds the protocol from a set of rules, by default the correct ones. */
 export function twoGenerals(given: GeneralsRules = paperRules): TwoGenerals {
   const rules: AllRules = { ...paperRules, ...given };
   const protocol: TwoGenerals = {

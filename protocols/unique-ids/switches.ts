@@ -8,9 +8,11 @@ const switchRules = {
   servesWhileBehind: true,
 };
 
+/** The rules of the correct protocol. Replace one to see what depends on it. */
 export const paperRules = { ...rightRules, ...switchRules };
 
 export type AllRules = RulesOf<typeof paperRules>;
+/** The rules that a caller passes. Those that it leaves out are `paperRules`. */
 export type IdRules = Partial<AllRules>;
 
 const bugs: Bugs<typeof switchRules, UniqueIds> = {
@@ -23,6 +25,7 @@ const bugs: Bugs<typeof switchRules, UniqueIds> = {
   }),
 };
 
+/** Builds the protocol from a set of rules, by default the correct ones. */
 export function uniqueIds(stated: IdRules = paperRules): UniqueIds {
   const rules: AllRules = { ...paperRules, ...stated };
   const protocol = withSwitches(build(rules), switchRules, bugs, rules);

@@ -63,6 +63,8 @@ export async function writeBundle(folder) {
  * @param {string} name
  */
 function exportsIn(code, name) {
+  // A module of types has no table.
+  if (!/^export (?!type )/m.test(readFileSync(join(root, `${name}.ts`), 'utf8'))) return [];
   const head = String.raw`\n// ${name}\.ts\nvar (\w+) = \{\};\n__export\(\1, \{\n([^}]*)`;
   const table = new RegExp(head).exec(code)?.[2];
   if (table === undefined) throw new Error(`the bundle has no table of the exports of ${name}`);

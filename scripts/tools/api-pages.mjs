@@ -54,13 +54,11 @@ export function apiPages() {
 }
 
 function exportsPage() {
-  const isValue = ({ symbol }) => (symbol.flags & ts.SymbolFlags.Value) !== 0;
-  const listed = (label, some) =>
-    some.length === 0 ? '' : `${label}: ${some.map(({ name }) => `\`${name}\``).join(', ')}.\n\n`;
+  const row = ({ name, symbol, isValue }) =>
+    `- ${isValue ? '' : 'type '}\`${name}\`: ${commentOf(symbol)}`.trim();
   const sections = [...new Set(exported.map(({ path }) => path))].map((path) => {
-    const names = exported.filter((one) => one.path === path);
-    const types = names.filter((one) => !isValue(one));
-    return `## \`${path}\`\n\n${listed('Values', names.filter(isValue))}${listed('Types', types)}`;
+    const rows = exported.filter((one) => one.path === path).map(row);
+    return `## \`${path}\`\n\n${rows.join('\n')}\n\n`;
   });
   return sections.join('');
 }

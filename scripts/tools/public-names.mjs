@@ -27,14 +27,16 @@ export const program = ts.createProgram(
 );
 export const checker = program.getTypeChecker();
 
-/** Each export: its import path, name and symbol. */
+/** Each export: its import path, name and symbol, and whether it exists at run time. */
 export const exported = sources.flatMap(([path, file]) =>
   checker
     .getExportsOfModule(checker.getSymbolAtLocation(program.getSourceFile(file)))
     .toSorted((a, b) => a.name.localeCompare(b.name, 'en'))
     .map((one) => {
       const symbol = one.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(one) : one;
-      return { path, name: one.name, symbol };
+      const isTypeOnly = one.declarations.some(ts.isTypeOnlyExportDeclaration);
+      const isValue = (symbol.flags & ts.SymbolFlags.Value) !== 0 && !isTypeOnly;
+      return { path, name: one.name, symbol, isValue };
     }),
 );
 

@@ -11,6 +11,7 @@ import { manyVoters, spareNodes } from './quorums.ts';
 import { situationOf, type Situation } from './situation.ts';
 import type { FailureScenario } from './trial.ts';
 
+/** The result of `advise`. `outputOf` turns it into JSON. */
 export interface Advice {
   readonly situation: Situation;
   /** The situation, restricted to the nodes that take part in the protocol. */
@@ -67,6 +68,7 @@ function adviceFor(situation: Situation, reasons: readonly Rationale[] = []): Ad
   };
 }
 
+/** The advice as `schism advise --json` prints it. */
 export function outputOf({ protocol, configuration, failures, rationale }: Advice): AdviceOutput {
   const { description, guarantee } = recommendable[protocol];
   return {

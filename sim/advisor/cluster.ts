@@ -6,6 +6,7 @@ export function calculateQuorum(nodes: number): number {
   return Math.floor(nodes / 2) + 1;
 }
 
+/** The size of a cluster, and the failures that it must tolerate. */
 export interface ClusterQuestion {
   readonly nodes: number;
   /** f, the number of nodes that may fail at the same time. */
@@ -14,6 +15,7 @@ export interface ClusterQuestion {
   readonly byzantine?: boolean;
 }
 
+/** Whether a cluster is large enough, and if not, why. */
 export interface ClusterAnswer {
   readonly valid: boolean;
   /** Present if the cluster is invalid: the messages of all violated rules. */

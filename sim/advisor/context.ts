@@ -18,7 +18,7 @@ import { show } from '../support/values/index.ts';
 
 const network = networkAssumptions.shape;
 
-/** Only `problem_type` is required. */
+/** Checks the input of `advise`, and fills in its defaults. Only `problem_type` is required. */
 export const contextSchema = z
   .strictObject({
     problem_type: problemType,
@@ -40,6 +40,7 @@ export const contextSchema = z
   })
   .describe('The requirements for schism advise.');
 
+/** The problem that `advise` gets, as `contextSchema` returns it. */
 export type Context = z.output<typeof contextSchema>;
 
 export type LoadedContext =

@@ -1,31 +1,23 @@
 /** The public names of `schism/property`. */
 export {
   assertFixed,
-  clientOperations,
-  faultPlans,
-  GeneratedScenario,
   historyMatchers,
-  operationKinds,
-  planKinds,
   plugin,
   reporter,
   reportingTo,
   runMatchers,
   scenarios,
-  Schedule,
-  ScheduleArbitrary,
   schedules,
   subject,
-  type ClientOperations,
-  type ClientOperationsOptions,
-  type FaultPlan,
-  type FaultPlansOptions,
-  type Recording,
-  type Recording as Kept,
-  type OperationKind,
-  type PlanKind,
-  type PluginOptions,
-  type ScenariosOptions,
-  type SchedulesOptions,
 } from '../frontends/property/index.ts';
-export { type ProtocolModule, type Subject, type SubjectInput } from '../load/run/index.ts';
+export type {
+  ClientOperationsOptions,
+  FaultPlansOptions,
+  GeneratedScenario,
+  PluginOptions,
+  ScenariosOptions,
+  Schedule,
+  ScheduleArbitrary,
+  SchedulesOptions,
+} from '../frontends/property/index.ts';
+export type { ProtocolModule, Subject, SubjectInput } from '../load/run/index.ts';

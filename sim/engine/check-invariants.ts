@@ -208,7 +208,7 @@ function reviewed(world: World, found: Violation): Violation {
 }
 
 /** A known or excused failure is also noted in the world. Null if the run goes on after it. */
-export function violationFrom(
+function violationFrom(
   world: World,
   watcher: string,
   actor: number,

@@ -4,9 +4,9 @@ export { Choices, type Bounds } from './choices/choices.ts';
 export { ChoiceClass, choiceClasses } from './choices/classes.ts';
 export { expireLeases, hasOverdueLease, overdueBefore } from './choices/lateness.ts';
 export type { DnsView, Kernel } from './network/kernel.ts';
-export { enabled, mayHappen, waitsFor } from './choices/may-happen.ts';
+export { enabled, mayHappen } from './choices/may-happen.ts';
 export { timed, valueOf } from './choices/strategy.ts';
-export type { DrawKey, Enabled, Outcome, RunInfo, Strategy } from './choices/strategy.ts';
+export type { DrawKey, Enabled, RunInfo, Strategy } from './choices/strategy.ts';
 export { clone, deepFreeze, isForkable, merged, pick } from './clone.ts';
 export { acrossBorder, isOfUser, SentCopies, sharingIn, stateCopyOf, type Copy } from './copies.ts';
 export { asReceived, asReplied, hasChangedMessage, sentCopiesFor } from './copies.ts';
@@ -24,10 +24,10 @@ export {
   nodeName,
   payloadType,
 } from './event.ts';
-export type { Answer, EventRecord, FaultAction, HeldPart, Payload, PendingEvent } from './event.ts';
+export type { Answer, EventRecord, FaultAction, Payload, PendingEvent } from './event.ts';
 export type { Struck } from './event.ts';
 export { MOST_PENDING } from './event-queue.ts';
-export { fingerprint, fingerprintText } from './fingerprint.ts';
+export { fingerprintText } from './fingerprint.ts';
 export { finish, hashPlain, hex32, mix, mixNumber, mixString } from './hash.ts';
 export { failureId, failureKey, legacyKindOf, withoutValues } from './identity.ts';
 export { isNarrowedFrom, narrowedKey, NO_CATCH, NO_LISTENER } from './identity.ts';
@@ -59,7 +59,7 @@ export type {
   Violation,
   Watcher,
 } from './monitor.ts';
-export type { Mutant, MutantScript } from './mutant.ts';
+export type { Mutant } from './mutant.ts';
 export {
   actorName,
   alongWords,
@@ -77,20 +77,10 @@ export {
 export { latencyOf, latencyShapes, type LatencyShape } from './network/latency.ts';
 export { defaultNetwork, drop, Network, pass } from './network/network.ts';
 export type { NetworkConfig, Packet, Rule, Verdict } from './network/network.ts';
-export {
-  isRefused,
-  isSameWay,
-  partsBefore,
-  partsUnderWay,
-  refuse,
-  removeParts,
-  resetOf,
-  streamOf,
-  takeEarlier,
-} from './network/streams.ts';
+export { removeParts, resetOf, streamOf } from './network/streams.ts';
 export { cutWrites } from './network/cut.ts';
 export type { CutWrite, WriteInFlight } from './network/kernel.ts';
-export { retransmit, Transport } from './network/transport.ts';
+export { retransmit } from './network/transport.ts';
 export { forkClients } from './nodes/clients.ts';
 export type { ClientsConfig, HistorySink, Queueing, Workload } from './nodes/clients.ts';
 export { Clock } from './nodes/clock.ts';
@@ -105,7 +95,7 @@ export { fileCallNames, type FileCallName } from './nodes/failpoints.ts';
 export type { ExitEffects, ExitLog } from './world-interface.ts';
 export type { Failpoint, FileCall, FileEffects, SlowSync } from './nodes/failpoints.ts';
 export { defaultDisk, Disk } from './nodes/disk.ts';
-export type { DiskConfig, DiskFaults, Outgoing, PowerLoss, Write } from './nodes/disk.ts';
+export type { DiskConfig, Outgoing, PowerLoss, Write } from './nodes/disk.ts';
 export type {
   CallSource,
   ClassDetails,
@@ -115,10 +105,9 @@ export type {
 export { jointMembershipChanges, membershipChanges } from './membership-changes.ts';
 export { hastenSync, startSync } from './nodes/effects.ts';
 export { crash, kill, pause, resume } from './nodes/lifecycle.ts';
-export { ClientRuntime, disarm, forkTwin, NodeRuntime, timerId } from './nodes/node.ts';
-export type { TimerRecord, Timers, Twin } from './nodes/node.ts';
+export { ClientRuntime, disarm, NodeRuntime, timerId } from './nodes/node.ts';
+export type { TimerRecord } from './nodes/node.ts';
 export { signAs, signatureCheck } from './nodes/signatures.ts';
-export { startClients, startNode } from './nodes/start.ts';
 export { switchTwin } from './nodes/twin.ts';
 export type { Panel, PanelCell, PanelRow } from './panel.ts';
 export { isTimer, PendingEvents } from './pending-events.ts';
@@ -132,7 +121,6 @@ export type {
   ClientProtocol,
   Command,
   Completion,
-  DiskRefusal,
   Effects,
   Forkable,
   Handlers,
@@ -165,15 +153,9 @@ export type { NamedFacts, PlainKind, RecordFacts } from './run-facts/kinds.ts';
 export type { AttackLack, RaftSuspicion, ServiceLack } from './run-facts/kinds.ts';
 export { addFact, countOf, countsOf, hasFact, namesIn, recordsIn } from './run-facts/tally.ts';
 export { runFact, tallyOf, type RunFact, type Tally } from './run-facts/tally.ts';
-export {
-  endingIn,
-  endOf,
-  checkAtStop,
-  violationFrom,
-  waitsForProgress,
-} from './check-invariants.ts';
+export { endingIn, endOf, checkAtStop, waitsForProgress } from './check-invariants.ts';
 export type { NodeStatus, NodeView, Observer, SendRecord, WorldView } from './view.ts';
-export type { Adversary, Counters, Director, Shows, WorldConfig } from './world-interface.ts';
+export type { Adversary, Director, Shows, WorldConfig } from './world-interface.ts';
 export { RECOVERY_US, recoveryUs } from './recovery.ts';
 export { World } from './world.ts';
 export { endSearchFaults, UnderSearch } from './under-search.ts';
@@ -181,7 +163,7 @@ export { dueAt, dueBefore, firstInTime } from './choices/in-time.ts';
 export type { LogView, RaftObservation } from './logs.ts';
 export { exactJson, exactText } from './plain.ts';
 export { classWorkOf, programWorkOf, rebuildWorkOf, shrinkWorkOf, workOf } from './work.ts';
-export { leftOf, spend, type StatedBounds } from './stated-bounds.ts';
+export { leftOf, noteRefusal, spend, type StatedBounds } from './stated-bounds.ts';
 export { noteOmittedDecisions, omitsDecisions } from './omitted-fields.ts';
 export { copierOf, type Copier } from './nodes/copier.ts';
 export type { Draws } from './choices/draws.ts';

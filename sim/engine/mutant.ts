@@ -28,7 +28,7 @@ export interface Mutant {
 }
 
 /** A schedule whose last step triggers the bug. The correct protocol passes the same steps. */
-export interface MutantScript {
+interface MutantScript {
   readonly nodes: number;
   /** Options of the protocol as a scenario writes them. */
   readonly options?: Readonly<Record<string, unknown>>;

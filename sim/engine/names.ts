@@ -43,7 +43,7 @@ export function eventIdentity(world: World, event: PendingEvent): string {
   return `${stem}#${hex32(contentHash(event.payload))}`;
 }
 
-/** The hash that an identity ends with, as a 32-bit integer. */
+/** A 32-bit hash of plain data, such as a message's digest. An event's identity ends with it. */
 export function contentHash(content: object): number {
   return finish(hashPlain(0x5c415a, content));
 }

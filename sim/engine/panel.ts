@@ -21,6 +21,7 @@ export interface PanelCell {
   readonly counts?: readonly string[];
 }
 
+/** What a `Panel` shows for one node. */
 export interface PanelRow {
   readonly cells: readonly PanelCell[];
   /** Positions up to here are collapsed, because a snapshot or checkpoint covers them. */
@@ -33,7 +34,10 @@ export interface PanelRow {
   readonly support?: { readonly word: string; readonly from: readonly string[] };
 }
 
-/** States are passed as a trace stores them: plain data, with forkable values as `toPlain()`. */
+/**
+ * A table of the nodes' states in the viewer. States are passed as a trace stores them: plain data,
+ * with forkable values as `toPlain()`.
+ */
 export interface Panel {
   /** What a column is: `index`, `slot`, `transaction`. */
   readonly columns: string;

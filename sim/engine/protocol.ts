@@ -7,7 +7,9 @@ import type { NoteKinds, WriteNote } from './notes.ts';
 export type { AnyMessage, StreamPart } from './message.ts';
 export type { OpenStream } from './network/kernel.ts';
 
+/** The name of a node, such as `n1`. */
 export type NodeId = string;
+/** The name of a client, such as `c1`. */
 export type ClientId = string;
 
 /** Data that can be cloned, hashed, compared and written to a file. */
@@ -71,6 +73,7 @@ export interface RequestId {
   readonly sequence: number;
 }
 
+/** One attempt of a client to have a command executed, as `onRequest` gets it. */
 export interface Request extends RequestId {
   readonly command: Command;
   /** 1 for the first attempt. */
@@ -82,10 +85,11 @@ export interface Request extends RequestId {
 }
 
 /**
- * `code` decides whether a client retries. It retries after LEADER_NOT_FOUND, QUORUM_UNREACHABLE,
- * TIMEOUT and NETWORK_PARTITION_HEALING. It gives up after INVALID_TERM, DUPLICATE_REQUEST,
- * PERMANENT_FAILURE and any other code. `hint` names the node to contact next. `provisional` is
- * set if the response may still be undone. Its value is the epoch in which the request ran.
+ * A node's answer to a client. `code` decides whether a client retries. It retries after
+ * LEADER_NOT_FOUND, QUORUM_UNREACHABLE, TIMEOUT and NETWORK_PARTITION_HEALING. It gives up after
+ * INVALID_TERM, DUPLICATE_REQUEST, PERMANENT_FAILURE and any other code. `hint` names the node to
+ * contact next. `provisional` is set if the response may still be undone. Its value is the epoch in
+ * which the request ran.
  */
 export type Response = { readonly hint?: NodeId; readonly provisional?: number } & (
   | { readonly type: 'ok'; readonly value: Plain }
@@ -229,6 +233,7 @@ export interface Observation {
   readonly parents?: unknown;
 }
 
+/** A distributed algorithm, as handlers that change one node's state and use `Effects`. */
 export interface Protocol<
   State,
   Message extends { type: string },

@@ -7,6 +7,7 @@ import { endOf } from './check-invariants.ts';
 import { programWorkOf } from './work.ts';
 import type { World } from './world-interface.ts';
 
+/** When `run` ends a run that violates nothing. */
 export interface Limits {
   /** The run ends before the first event later than this, in microseconds; see `endOf`. */
   readonly untilUs: number;
@@ -21,6 +22,7 @@ export interface Limits {
 
 export type EndReason = 'violation' | 'time' | 'events' | 'quiet' | 'interrupted';
 
+/** How and when `run` has ended. */
 export interface RunResult {
   readonly reason: EndReason;
   readonly violation: Violation | null;

@@ -23,8 +23,8 @@ export type CountedBound = Exclude<keyof StatedBounds, 'epochs'>;
 
 /** What a run has used of its bounds. It is replaced and never changed, so forks share it. */
 export interface BoundsUsage extends Readonly<Record<CountedBound, number>> {
-  /** The latest bound that kept a fault from happening. */
-  readonly refusedBy: CountedBound | null;
+  /** The bounds that have kept a fault from happening. */
+  readonly refusedBy: readonly CountedBound[];
   /** No quorum is up, and no restart is left, so no progress is owed. */
   readonly isStranded: boolean;
   /** The invariant that was violated after the run had left its bounds. */
@@ -37,7 +37,7 @@ export const nothingUsed: BoundsUsage = {
   requests: 0,
   repeats: 0,
   losses: 0,
-  refusedBy: null,
+  refusedBy: [],
   isStranded: false,
   ignored: null,
 };
@@ -58,6 +58,12 @@ export function spend(world: Bounded, bound: CountedBound): boolean {
   const left = leftOf(world, bound);
   if (left === Infinity) return true;
   if (left > 0) world.usage = { ...usage, [bound]: usage[bound] + 1 };
-  else world.usage = { ...usage, refusedBy: bound };
+  else noteRefusal(world, bound);
   return left > 0;
+}
+
+export function noteRefusal(world: Bounded, bound: CountedBound): void {
+  const { usage } = world;
+  if (usage.refusedBy.includes(bound)) return;
+  world.usage = { ...usage, refusedBy: [...usage.refusedBy, bound] };
 }

@@ -4,8 +4,10 @@ import type { ClientsConfig } from './nodes/clients.ts';
 import type { Note } from './notes.ts';
 import type { AnyProtocol, Completion, LogEvent, NodeId, Plain, Signature } from './protocol.ts';
 
+/** Whether a node runs, is paused, or has crashed. */
 export type NodeStatus = 'up' | 'paused' | 'down';
 
+/** One node, as a monitor reads it. */
 export interface NodeView {
   readonly id: NodeId;
   readonly index: number;
@@ -30,6 +32,7 @@ export interface NodeView {
   readonly scriptAnswers?: readonly (Answer & { readonly event: number })[] | undefined;
 }
 
+/** The cluster, as a monitor reads it after each event. */
 export interface WorldView {
   readonly protocol: AnyProtocol;
   readonly options: unknown;

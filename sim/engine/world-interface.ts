@@ -161,6 +161,7 @@ export interface Director {
   fork(): Director;
 }
 
+/** All that a `World` is made from. `prepare` of a subject returns one for a seed. */
 export interface WorldConfig {
   readonly seed: string;
   readonly protocol: AnyProtocol;

@@ -397,7 +397,7 @@ class Cluster implements World {
   }
 }
 
-/** Creates a cluster in its initial state. Other engine modules use only its interface. */
+/** Creates a simulated cluster in its initial state. `run` executes its events. */
 export const World: new (
   config: WorldConfig,
   strategy: Strategy,

@@ -11,6 +11,7 @@ import { checksIn, runsByCheck, singleDecisionRuns, untestedIn } from './outcome
 import type { CheckCounts } from './outcomes.ts';
 import { neverJudgedIn } from './vacuous.ts';
 
+/** What the runs of a search have exercised, which says how much a pass means. */
 export interface Covered {
   readonly runs: number;
   /** The virtual time of all runs together. */

@@ -23,8 +23,7 @@ export function tallyRun(of: WithNodes, world: World, tally: Tally = {}): Tally 
   addFact(tally, 'runs');
   addFact(tally, 'us', world.now);
   if (world.counters.events >= scenario.max_events) addFact(tally, 'cut');
-  const { refusedBy } = world.usage;
-  if (refusedBy !== null) addFact(tally, runFact('bound-refused', refusedBy));
+  for (const bound of world.usage.refusedBy) addFact(tally, runFact('bound-refused', bound));
   for (const fact of knownFacts(world)) addFact(tally, fact);
   for (const fact of outageExitFacts(world)) addFact(tally, fact);
   for (const { isExplained, key } of writeStopsIn(world)) {

@@ -7,7 +7,7 @@ import { familyOf, faultKinds, rowOf } from './kinds/table.ts';
 
 type Kinds = typeof faultKinds;
 
-/** `'crash'`, `'partition'`, … */
+/** A kind of fault that a search can inject, such as `'crash'` or `'partition'`. */
 export type FaultName = {
   [K in FaultKind]: Kinds[K] extends { readonly aimed: infer Names }
     ? keyof Names

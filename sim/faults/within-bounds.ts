@@ -1,5 +1,5 @@
 /** Applies `bounds` to faults of messages. `effects/nodes.ts` counts those of nodes. */
-import { leftOf, spend, type PendingEvent, type World } from '../engine/index.ts';
+import { leftOf, noteRefusal, spend, type PendingEvent, type World } from '../engine/index.ts';
 import { findMessage } from './effects/one-message.ts';
 import { decidersOf } from './electorate.ts';
 import type { Fault } from './fault.ts';
@@ -24,7 +24,7 @@ export function admit(world: World, fault: Fault): boolean {
     case 'replay-old':
       // These make any number of copies.
       if (leftOf(world, 'repeats') === Infinity) return true;
-      world.usage = { ...world.usage, refusedBy: 'repeats' };
+      noteRefusal(world, 'repeats');
       return false;
     default:
       return true;

@@ -238,8 +238,8 @@ export function unsearchable(subject: Subject, seed: string): string[] {
     );
   }
   const { failure, world: begun } = begin(subject, seed);
-  const exceeded = begun.isBeyondBounds ? 'epochs' : begun.usage.refusedBy;
-  if (exceeded !== null) {
+  const exceeded = begun.isBeyondBounds ? 'epochs' : begun.usage.refusedBy[0];
+  if (exceeded !== undefined) {
     problems.push(`every run exceeds the bound on ${exceeded} before the search begins: raise it`);
   }
   if (failure !== null) {

@@ -129,6 +129,7 @@ export interface ModelChecking {
   readonly inert?: (message: AnyMessage, receiver: object) => boolean;
 }
 
+/** A protocol with all that a search needs: its options, invariants, mutants and promises. */
 export interface ProtocolEntry {
   /** Absent for a protocol, whose nodes are state machines that the engine sees into. */
   readonly nodeKind?: NodeKind;

@@ -18,6 +18,7 @@ import { SHAPE_CYCLE } from './shapes.ts';
 import { StepNotes, TapeStrategy } from './record.ts';
 import { beginRuns } from './progress/class-runs.ts';
 
+/** What `explore` searches, and with which strategies. */
 export interface Search {
   readonly makeWorld: MakeWorld;
   readonly scope: Scope;
@@ -77,6 +78,7 @@ export interface Found {
   readonly timeline?: RunTimeline;
 }
 
+/** The result of `explore`: the work done, and the failure if one was found. */
 export interface Exploration {
   readonly runs: number;
   readonly events: number;
@@ -96,7 +98,7 @@ export interface Exploration {
   readonly found: Found | null;
 }
 
-/** Give at least one limit. `events` is checked at the end of each block. */
+/** When `explore` stops. Give at least one limit. `events` is checked at the end of each block. */
 export interface Budget {
   readonly runs?: number;
   readonly events?: number;

@@ -1,6 +1,6 @@
 /** The search: tries many schedules until one violates an invariant. */
 export { abstractState } from './abstract.ts';
-export { forever, SearchContext, SHARED_SEED, untimedStrategy } from './search-strategy.ts';
+export { forever, SearchContext, SHARED_SEED } from './search-strategy.ts';
 export type { SearchStrategy, MakeWorld, Played, Runs, RunTimeline } from './search-strategy.ts';
 export { needsMoreThanSeed } from './allotment.ts';
 export { Allotment, FIXED_RUNS, SCOUT_EVERY, strategiesOfSeed, strategyOf } from './allotment.ts';
@@ -9,7 +9,7 @@ export { isLeaderless, ScopedBounds } from './bounds.ts';
 export { Rng, entryAt } from './rng.ts';
 export { driftBoundOf } from './clocks.ts';
 export { explore, exploreBatch, merge, recordRun, runBatch, worldOf } from './explore.ts';
-export type { Account, Budget, Exploration, Found, IsWanted, Progress, Search } from './explore.ts';
+export type { Account, Budget, Exploration, Found, IsWanted, Search } from './explore.ts';
 export {
   arms,
   BLOCK,
@@ -20,18 +20,16 @@ export {
 } from './portfolio.ts';
 export type { Portfolio } from './portfolio.ts';
 export type { AboutWorld } from './traits.ts';
-export { follow, pct, pos, quorums, randomWalk, rounds, swarmWalks } from './strategies/untimed.ts';
+export { quorums, randomWalk } from './strategies/untimed.ts';
 export { defaultProbes, type Probe } from './probes.ts';
 export { StepNotes, TapeStrategy } from './record.ts';
 export { defaultScope, faultless, scopeFor, type Scope } from './scope.ts';
 export { branch, byzantineRounds, coverageGuided } from './strategies/aliases.ts';
-export { CrashPoints, crashPoints } from './strategies/crash-points.ts';
+export { CrashPoints } from './strategies/crash-points.ts';
 export { crashes } from './strategies/crashes.ts';
 export { Follow } from './strategies/follow.ts';
-export { PROGRESS } from '../faults/index.ts';
 export { demandProgress } from './progress/check.ts';
 export { drawCore } from './progress/core.ts';
-export { defaultLiveness, type LivenessOptions } from './progress/plan.ts';
 export { livenessStrategy } from './strategies/stalls.ts';
 export { Pct } from './strategies/pct.ts';
 export { Pos } from './strategies/pos.ts';
@@ -39,8 +37,8 @@ export { Quorums } from './strategies/quorums.ts';
 export { RandomWalk } from './strategies/random-walk.ts';
 export { Rounds } from './strategies/rounds.ts';
 export { StaleLeader, staleLeader } from './strategies/stale-leader.ts';
-export { HEAL_AT_US, swarm, SWARM_US, swarmPlan } from './strategies/swarm.ts';
-export { faultWeights, ordinaryWeights, weighted, weightsOf, type Weights } from './weights.ts';
+export { swarm, SWARM_US, swarmPlan } from './strategies/swarm.ts';
+export { ordinaryWeights, weighted, weightsOf } from './weights.ts';
 export { concludeGiven, type FaultTimes } from './strategies/given-run.ts';
 export { awaitsWholePhase, waitsIn } from './strategies/lengthen.ts';
 export type { Playing, Repeater, Run as PlayedTimeline } from './strategies/player.ts';

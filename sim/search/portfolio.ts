@@ -57,7 +57,7 @@ export interface Portfolio {
   }[];
 }
 
-/** For a world about which nothing is known. `portfolioFor` replaces it with rows of the table. */
+/** The mix of search strategies for a world about which nothing is known. */
 export const defaultPortfolio: Portfolio = {
   name: 'portfolio',
   arms: [

@@ -139,7 +139,7 @@ describe('a client', () => {
     const puppets = stage({ clients, bounds: { requests: 2 } });
     puppets.wait(6_000_000);
     expect(times).toEqual(expected);
-    expect(puppets.world.usage).toMatchObject({ requests: 2, refusedBy: null });
+    expect(puppets.world.usage).toMatchObject({ requests: 2, refusedBy: [] });
     expect(puppets.world.schedule.size).toBe(finalReads ? 1 : 0);
   });
 });

@@ -1,12 +1,6 @@
 /** The checker library: verdicts, small examples of each level, and scaling measured in steps. */
 import { expect, test } from 'vitest';
-import {
-  casRegister,
-  checkListAppend,
-  checkReplicas,
-  counter,
-  map,
-} from '../../invariants/history/index.ts';
+import { casRegister, checkListAppend, counter, map } from '../../invariants/history/index.ts';
 import { check, ConsistencyError } from '../../invariants/history/check.ts';
 import type { History, Operation } from '../../sim/history/operation.ts';
 import type { MicroOperation } from '../../sim/history/vocabulary.ts';
@@ -169,17 +163,6 @@ test('each anomaly of lists has its name', () => {
   expect(checkListAppend([failed, ...history(txn('b', 3, ['r', 'x', [1]]))]).anomalies).toContain(
     'G1a',
   );
-});
-
-test('replicas that differ prove nothing before quiescence', () => {
-  const replicas = [
-    { node: 'n1', digest: 'a' },
-    { node: 'n2', digest: 'b' },
-  ];
-  expect(checkReplicas(replicas, false).verdict).toBe('unknown');
-  expect(checkReplicas(replicas, true).verdict).toBe('invalid');
-  const applied = replicas.map((replica) => ({ ...replica, applied: ['u1'] }));
-  expect(checkReplicas(applied, false).verdict).toBe('invalid');
 });
 
 test('a consistency that makes no sense for the model is refused', () => {

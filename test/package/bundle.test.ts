@@ -29,10 +29,11 @@ const caches = () => readdirSync(folder).filter((name) => name.endsWith('.cache'
 slow('import and require give one copy, which has its own fast-check', () => {
   const said = run(`
     const { Arbitrary } = require('fast-check-4');
-    const { ScheduleArbitrary } = await import('./sim/api/property.mjs');
-    const { simulate, check } = await import('./sim/index.mjs');
+    const { schedules, subject } = await import('./sim/api/property.mjs');
+    const { simulate } = await import('./sim/index.mjs');
+    const { check } = await import('./sim/api/history.mjs');
     console.log(
-      ScheduleArbitrary.prototype instanceof Arbitrary,
+      schedules(subject({ protocol: 'raft', cluster_config: { nodes: 3 } })) instanceof Arbitrary,
       simulate === require('./sim/index.cjs').simulate,
       check === require('./sim/api/history.cjs').check,
       globalThis.__zod_globalConfig?.jitless,
@@ -63,7 +64,7 @@ slow('other users can read the bundle, as they can its parent folder', async () 
 
 slow.each([[[]], [['--enable-source-maps']]])('a stack names source lines, with %j', (flags) => {
   const stack = run(
-    `try { require('./sim/programs/stand-ins/index.cjs').redis(7); }
+    `try { require('./sim/api/stand-ins.cjs').redis(7); }
     catch (error) { console.log(error.stack); }`,
     flags,
   );

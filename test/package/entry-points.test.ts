@@ -41,15 +41,16 @@ test("Raft with one rule changed is caught by Raft's invariants", () => {
   expect(ran('./raft', { protocol }, { faults }).violation?.invariant).toMatch(/^raft\//);
 });
 
+const reference = readFileSync('docs/generated/exports.md', 'utf8');
+
 test.each(Object.keys(manifest.exports).filter((path) => !/json|protocols/.test(path)))(
   'the manual has an example and every name of the export %s (else run: npm run api)',
   async (subpath) => {
     const path = subpath.replace('.', manifest.name);
-    const sections = readFileSync('docs/generated/exports.md', 'utf8').split('\n## ');
-    const section = sections.find((text) => text.startsWith(`\`${path}\``)) ?? '';
+    const section = reference.split('\n## ').find((text) => text.startsWith(`\`${path}\``)) ?? '';
+    const listed = [...section.matchAll(/^- `(\w+)`/gm)].map(([, name]) => name);
     expect(readFileSync('docs/api.md', 'utf8')).toContain(`from '${path}';`);
-    const names = Object.keys((await import(path)) as object);
-    expect(names.filter((name) => !section.includes(`\`${name}\``))).toEqual([]);
+    expect(new Set(Object.keys((await import(path)) as object))).toEqual(new Set(listed));
   },
 );
 

@@ -112,7 +112,7 @@ test('a tally has the outcomes of operations, the bounds, and the known failures
   const beyond = () => runsByCheck(tallyRun(prepared, world), 'dropped', 'beyond-bounds');
   expect(counts('operation')).toEqual({ ok: 3, failed: 2, unknown: 1 });
   expect({ ...beyond(), ...counts('bound-refused') }).toEqual({});
-  world.usage = { ...world.usage, ignored: 'a', refusedBy: 'crashes' };
+  world.usage = { ...world.usage, ignored: 'a', refusedBy: ['crashes'] };
   expect([beyond(), counts('bound-refused')]).toEqual([{ a: 1 }, { crashes: 1 }]);
   const marksOf = (isEarly: boolean, isKnown: boolean): string[] => {
     world.known = { entries: [4], ending: 4, isEarly, spent: [] };

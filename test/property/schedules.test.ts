@@ -5,8 +5,6 @@ import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { afterAll, describe, expect, test } from 'vitest';
 import {
-  clientOperations,
-  faultPlans,
   reportingTo,
   runMatchers,
   scenarios,
@@ -143,39 +141,6 @@ describe('a failed property', () => {
     const property = fc.property(fc.nat(), () => true);
     expect(() => fc.assert(property, { seed: 1, reporter: reportingTo(folder) })).not.toThrow();
   });
-});
-
-describe('fault plans', () => {
-  slow('are timelines that a scenario takes, whatever the cluster', () => {
-    const anyPlan = fc
-      .integer({ min: 1, max: 7 })
-      .chain((nodes) => faultPlans({ nodes }).map((faults) => ({ nodes, faults })));
-    fc.assert(
-      fc.property(anyPlan, ({ nodes, faults }) => {
-        subject({ ...raft, cluster_config: { nodes }, faults, beyond_tolerance: true });
-      }),
-      { seed: 21, numRuns: 200 },
-    );
-  });
-
-  test('shrink to the one fault that matters, as short as it may be', () => {
-    const noLongCrash = (plan: readonly object[]) =>
-      !plan.some((fault) => 'crash' in fault && 'for' in fault && parseInt(String(fault.for)) > 99);
-    const found = fc.check(fc.property(faultPlans({ most: 6 }), noLongCrash), { seed: 22 });
-    expect(fc.stringify(found.counterexample?.[0])).toMatch(
-      /^faults:\n {2}- at: 0ms\n {4}for: 100ms\n {4}crash: n\d$/,
-    );
-  });
-});
-
-test('client operations shrink to one client with one operation, and read as YAML', () => {
-  const found = fc.check(
-    fc.property(clientOperations(), () => false),
-    { seed: 31 },
-  );
-  expect(fc.stringify(found.counterexample?.[0])).toMatch(
-    /^workload:\n {2}clients: 1\n {2}operations:\n(.*\n)+ {2}limit: 1$/,
-  );
 });
 
 describe('scenarios', () => {

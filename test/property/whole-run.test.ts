@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { afterAll, beforeEach, describe, expect, test, vi } from 'vitest';
-import { clientOperations, faultPlans, plugin, reportingTo, runMatchers } from 'schism/property';
+import { plugin, reportingTo, runMatchers } from 'schism/property';
 import { scenarios, schedules, subject, type Schedule } from 'schism/property';
 import { paperRules, raft } from 'schism/protocols/raft';
 import { search, searchVerdict, summaryOf } from '../../sim/pipeline/index.ts';
@@ -197,8 +197,6 @@ test.each<[string, (options: object) => unknown]>([
   ['scenarios', (options) => scenarios({ base, ...options })],
   ['`faults` of scenarios', (faults) => scenarios({ base, faults })],
   ['`clients` of scenarios', (clients) => scenarios({ base, clients })],
-  ['faultPlans', faultPlans],
-  ['clientOperations', clientOperations],
   ['plugin', plugin],
   ['reportingTo', (options) => reportingTo(folder, options)],
 ])('%s names an unknown option', (name, make) => {

@@ -39,7 +39,7 @@ function expectAgreement(scenario: ScenarioInput, numRuns: number): LightWorld[]
     const { world, violation } = confirm(context, seed, light.plan);
     expect(outline(light)).toEqual(outline(world));
     expect(light.status === 'suspect').toBe(violation !== null);
-    expect(world.usage.refusedBy).toBeNull();
+    expect(world.usage.refusedBy).toEqual([]);
     expect(outline(start)).toEqual(before);
     ends.push(light);
   });

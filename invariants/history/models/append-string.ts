@@ -7,7 +7,7 @@ type ForeseenAppend = Foreseen<AppendInput, AppendOutput>;
 /** How many pending reads are compared with each new state; more prune little and cost time. */
 const readsAhead = 6;
 
-/** A string per key, initially ''. Every read reveals the order of the appends before it (R6). */
+/** A string per key, initially ''. Every read reveals the order of the appends before it. */
 export function appendString(initial = ''): Model<string, AppendInput, AppendOutput> {
   return {
     name: 'append-string',

@@ -84,6 +84,7 @@ export const switchRules = {
   endsLeaseOfReusedTimer: true,
 };
 
+/** The rules of the correct protocol. Replace one to see what depends on it. */
 export const paperRules = {
   ...rightRules,
   ...switchRules,

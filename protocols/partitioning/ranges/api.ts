@@ -7,6 +7,7 @@ import { erase } from '../../../sim/engine/index.ts';
 
 export { paperRules };
 
+/** The rules that a caller passes. Those that it leaves out are `paperRules`. */
 export type RangeRules = Partial<AllRules>;
 
 /** The protocol with these rules, on top of unmodified Raft. */

@@ -5,6 +5,7 @@ import { paperRules, switchedRing, type AllRules } from './switches.ts';
 
 export { paperRules };
 
+/** The rules that a caller passes. Those that it leaves out are `paperRules`. */
 export type StoreRules = Partial<AllRules>;
 
 /** Builds the protocol from a set of rules, by default the paper's. */

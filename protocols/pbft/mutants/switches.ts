@@ -7,6 +7,7 @@ import { steps, type Steps } from '../steps.ts';
 import { bugs } from './switch-bugs.ts';
 import { switchRules } from './switch-rules.ts';
 
+/** The rules of the correct protocol. Replace one to see what depends on it. */
 export const paperRules = {
   ...rightRules,
   ...switchRules,

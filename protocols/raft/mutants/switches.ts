@@ -16,6 +16,7 @@ const switchRules = {
   waitsForTerm: true,
 };
 
+/** The rules of the correct protocol. Replace one to see what depends on it. */
 export const paperRules = {
   ...rightRules,
   ...switchRules,

@@ -15,10 +15,12 @@ const switchRules = {
   decisionWaitsForDisk: true,
 };
 
+/** The rules of the correct protocol. Replace one to see what depends on it. */
 export const twoPhaseRules = { ...right.twoPhaseRules, ...switchRules };
 
 export type AllRules = RulesOf<typeof twoPhaseRules>;
 
+/** The rules of the correct protocol. Replace one to see what depends on it. */
 export const threePhaseRules: AllRules = { ...right.threePhaseRules, ...switchRules };
 
 const bugs: Bugs<typeof switchRules, Replaceable> = {

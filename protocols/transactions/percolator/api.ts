@@ -5,6 +5,7 @@ import { notingIgnoredRules } from '../../common/index.ts';
 
 export { paperRules };
 
+/** The rules that a caller passes. Those that it leaves out are `paperRules`. */
 export type PercolatorRules = Partial<AllRules>;
 
 /** Builds the protocol from a set of rules, by default the paper's. */

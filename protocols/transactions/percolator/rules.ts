@@ -3,6 +3,7 @@ import type { RulesOf } from '../../common/index.ts';
 import type { Timestamp } from './messages.ts';
 import type { Row, RowLock } from './state.ts';
 
+/** The rules of the correct protocol. Replace one to see what depends on it. */
 export const paperRules = {
   /** PD §2.2, Prewrite: whether the key has been written since the transaction started. */
   isOutdated: ({ versions }: Row, start: Timestamp): boolean =>

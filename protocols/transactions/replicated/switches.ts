@@ -15,6 +15,7 @@ const switchRules = {
   recoveryDecides: true,
 };
 
+/** The rules of the correct protocol. Replace one to see what depends on it. */
 export const paperRules = { ...rightRules, ...switchRules };
 
 export type AllRules = RulesOf<typeof paperRules>;

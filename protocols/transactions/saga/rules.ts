@@ -2,6 +2,7 @@
 import type { RulesOf } from '../../common/index.ts';
 import type { LedgerEntry } from './state.ts';
 
+/** The rules of the correct protocol. Replace one to see what depends on it. */
 export const paperRules = {
   /** GS §3: a resent step is not executed again. */
   isRepeated: (entry: LedgerEntry | undefined): boolean => entry !== undefined,

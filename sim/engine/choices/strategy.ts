@@ -36,7 +36,7 @@ export interface RunInfo {
   readonly seed: string;
 }
 
-export interface Outcome {
+interface Outcome {
   readonly events: number;
   readonly violation: Violation | null;
 }

@@ -107,7 +107,7 @@ export function answerForProcess(world: World, event: PendingEvent, stream: Stre
 }
 
 /** No process takes the part, so the kernel resets the connection. */
-export function refuse(world: World, { actor, from }: PendingEvent, stream: StreamPart): void {
+function refuse(world: World, { actor, from }: PendingEvent, stream: StreamPart): void {
   if (stream.reset === true) return;
   world.transmit(EventKind.message, actor, from, resetOf(stream.key, !stream.up));
 }

@@ -1,25 +1,21 @@
-/** A fast-check arbitrary for fault plans, in the format of a scenario's `faults`. */
-import * as fc from 'fast-check';
+/** Draws and shrinks the `faults` of a generated scenario. */
+import type * as fc from 'fast-check';
 import { drawDrafts, entriesOf, isOnLinks, withinLimits } from '../../faults/index.ts';
 import type { FaultDraft, FaultName } from '../../faults/index.ts';
-import { writeEntry, writeYaml, type ScenarioInput } from '../../scenario/index.ts';
-import { fewer } from '../../search/shrink/index.ts';
-import { Drafted, smaller } from './drafted.ts';
-import { warnOfUnknown } from './options.ts';
+import { writeEntry, type ScenarioInput } from '../../scenario/index.ts';
+import { smaller } from './drafted.ts';
 
-/** The `faults` of a scenario. fast-check prints it as YAML. */
-export type FaultPlan = NonNullable<ScenarioInput['faults']>;
+type FaultPlan = NonNullable<ScenarioInput['faults']>;
 
+/** The faults that `scenarios` generates. */
 export interface FaultPlansOptions {
-  /** The number of nodes, named n1, n2, …. Default 3. */
-  readonly nodes?: number;
   /** All faults start within this many milliseconds. Default 5,000. */
   readonly withinMs?: number;
   /** The maximum number of faults. Default 4. */
   readonly most?: number;
   /**
    * Any kinds but `destroy`, `wipe`, `stall`, `one-sided-break`, `error-reply` and `corrupt`.
-   * Default `planKinds`.
+   * Default: `partition`, `one-way`, `crash`, `pause`, `loss` and `delay`.
    */
   readonly kinds?: readonly Exclude<
     FaultName,
@@ -29,22 +25,7 @@ export interface FaultPlansOptions {
 
 export const FAULT_OPTIONS = ['withinMs', 'most', 'kinds'];
 
-export const planKinds = ['partition', 'one-way', 'crash', 'pause', 'loss', 'delay'] as const;
-export type PlanKind = (typeof planKinds)[number];
-
-/** Generates fault plans. Shrinks by removing faults, then by making them shorter and earlier. */
-export function faultPlans(options: FaultPlansOptions = {}): fc.Arbitrary<FaultPlan> {
-  warnOfUnknown('faultPlans', options, ['nodes', ...FAULT_OPTIONS]);
-  const { nodes = 3 } = options;
-  return new Drafted<readonly FaultDraft[], FaultPlan>({
-    draw: (mrng) => drawFaults(mrng, options),
-    make: (drafts) => readable(planOf(drafts, nodes)),
-    simpler: function* (drafts) {
-      yield* fewer(drafts);
-      yield* sooner(drafts);
-    },
-  });
-}
+const planKinds = ['partition', 'one-way', 'crash', 'pause', 'loss', 'delay'] as const;
 
 export function drawFaults(mrng: fc.Random, options: FaultPlansOptions): FaultDraft[] {
   const { withinMs = 5000, most = 4, kinds = planKinds } = options;
@@ -83,7 +64,3 @@ export function planOf(drafts: readonly FaultDraft[], count: number): FaultPlan 
 }
 
 /** Makes fast-check print the plan as YAML. */
-function readable(plan: FaultPlan): FaultPlan {
-  const toText = () => (plan.length === 0 ? 'faults: []' : writeYaml({ faults: plan }).trimEnd());
-  return Object.defineProperty(plan, fc.toStringMethod, { value: toText });
-}

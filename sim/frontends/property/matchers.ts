@@ -38,7 +38,10 @@ declare global {
 
 type Checked = Parameters<typeof check>[1];
 
-/** Register these once with `expect.extend(historyMatchers)`, in a setup file or a test file. */
+/**
+ * Matchers for a history. Register them once with `expect.extend(historyMatchers)`, in a setup file
+ * or a test file.
+ */
 export const historyMatchers = {
   toBeLinearizable: (history: History, model: Checked) =>
     checkHistory(history, model, 'linearizable'),

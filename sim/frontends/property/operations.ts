@@ -1,14 +1,13 @@
-/** A fast-check arbitrary for client operations: the `workload` of a scenario. */
-import * as fc from 'fast-check';
-import { writeYaml, type ScenarioInput } from '../../scenario/index.ts';
-import { Drafted, smaller } from './drafted.ts';
-import { warnOfUnknown } from './options.ts';
+/** Draws and shrinks the `workload` of a generated scenario. */
+import type * as fc from 'fast-check';
+import type { ScenarioInput } from '../../scenario/index.ts';
+import { smaller } from './drafted.ts';
 
-/** The `workload` of a scenario. fast-check prints it as YAML. */
-export type ClientOperations = NonNullable<ScenarioInput['workload']>;
+type ClientOperations = NonNullable<ScenarioInput['workload']>;
 
+/** The clients that `scenarios` generates. */
 export interface ClientOperationsOptions {
-  /** The maximum number of clients; the minimum is one. Default 3. */
+  /** The maximum number of clients. Default 3. */
   readonly clients?: number;
   /** The maximum number of operations over all clients. Default 20. */
   readonly operations?: number;
@@ -19,7 +18,7 @@ export interface ClientOperationsOptions {
 export const CLIENT_OPTIONS = ['clients', 'operations', 'kinds'];
 
 export const operationKinds = ['register', 'append', 'counter'] as const;
-export type OperationKind = (typeof operationKinds)[number];
+type OperationKind = (typeof operationKinds)[number];
 
 export interface OperationsDraft {
   /** May be 0 while a scenario shrinks, which means no workload. */
@@ -28,21 +27,6 @@ export interface OperationsDraft {
   readonly kind: OperationKind;
   /** The share of reads, in tenths. */
   readonly reads: number;
-}
-
-/** Generates workloads. Shrinks to fewer clients, then to fewer operations. */
-export function clientOperations(
-  options: ClientOperationsOptions = {},
-): fc.Arbitrary<ClientOperations> {
-  warnOfUnknown('clientOperations', options, CLIENT_OPTIONS);
-  return new Drafted<OperationsDraft, ClientOperations>({
-    draw: (mrng) => drawOperations(mrng, options, 1),
-    make: (draft) => readable(workloadOf(draft)),
-    simpler: function* (draft) {
-      for (const clients of smaller(draft.clients, 1)) yield { ...draft, clients };
-      yield* shorter(draft);
-    },
-  });
 }
 
 export function drawOperations(
@@ -66,9 +50,4 @@ export function* shorter(draft: OperationsDraft): Generator<OperationsDraft> {
 
 export function workloadOf({ clients, limit, kind, reads }: OperationsDraft): ClientOperations {
   return { clients, operations: { kind, reads: reads / 10 }, limit };
-}
-
-function readable(workload: ClientOperations): ClientOperations {
-  const toText = () => writeYaml({ workload }).trimEnd();
-  return Object.defineProperty(workload, fc.toStringMethod, { value: toText });
 }

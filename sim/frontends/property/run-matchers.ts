@@ -35,7 +35,10 @@ declare global {
   }
 }
 
-/** Register these once with `expect.extend(runMatchers)`, in a setup file or a test file. */
+/**
+ * Matchers for a run. Register them once with `expect.extend(runMatchers)`, in a setup file or a
+ * test file.
+ */
 export const runMatchers = {
   toHold: (value: Ended, invariant?: string) => {
     const failing = failingIn(value, invariant);

@@ -5,6 +5,7 @@ import { composeConfig } from '../../scenario/index.ts';
 import type { ProgramOptions, SimulateOptions } from './options.ts';
 import { invalidOptionsError } from './read-options.ts';
 
+/** The options of `simulate` for a test whose programs come from a Compose file. */
 export interface ComposeOptions extends Omit<SimulateOptions, 'programs'> {
   /** A Compose file, relative to the test. Its services become the programs. */
   readonly compose: string | ComposeFiles;

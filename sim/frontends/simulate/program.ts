@@ -1,6 +1,7 @@
 /** `program`: the options of a program, with the type of the state that it observes. */
 import type { GivenProgram } from './options.ts';
 
+/** The result of `program`: its options, and the type of the state that it observes. */
 export type Program<State> = GivenProgram & {
   /** Carries the type to the rules. It never has a value. */
   readonly '~state'?: State;

@@ -1,7 +1,7 @@
 /** Compiles the user's module for the realm of the simulated Node.js. */
 import { readFileSync } from 'node:fs';
 import { agreement, termination } from '../../../invariants/index.ts';
-import * as engine from '../../engine/index.ts';
+import { contentHash, jointMembershipChanges, membershipChanges } from '../../engine/index.ts';
 import { codeNow, getRealmNow, HeapWatch } from '../node/index.ts';
 import type { Instrumented, Realm, Shared, Source } from '../node/index.ts';
 import type { Builtins } from './values.ts';
@@ -27,6 +27,14 @@ export interface ClassCode {
 }
 
 const ENGINE = 'schism/engine';
+/** The values of that path which serve a module's nodes, requests and invariants. */
+const engine = Object.freeze({
+  agreement,
+  contentHash,
+  jointMembershipChanges,
+  membershipChanges,
+  termination,
+});
 const BUILTINS = 'return { Promise, Map, Set, Date, object: () => ({}), array: () => [] };';
 
 /** A package with these exports, and no file. */
@@ -60,10 +68,7 @@ export function packageSizesOf(files: readonly Source[]): Map<string, number> {
 export function compileClass(name: string, path: string): ClassCode {
   const realm = getRealmNow();
   const code = codeNow(path, realm, [ENGINE]);
-  // The module's invariants import the engine.
-  const replaced = new Map([
-    [ENGINE, sourceWith(ENGINE, Object.freeze({ ...engine, agreement, termination }))],
-  ]);
+  const replaced = new Map([[ENGINE, sourceWith(ENGINE, engine)]]);
   const sources: Shared['sources'] = {
     main: code.main,
     read: code.read,

@@ -9,7 +9,7 @@ export { setAlonePackages, takeSharedPackages, findCallers, findHoldings } from 
 export { findWaits, findRoutes, PROBED, watchReads, unknownHostText } from '../node/index.ts';
 export type { InputCallers, Origin, Output } from '../node/index.ts';
 export type { Holdings, Sighting, Route, Served, Reads } from '../node/index.ts';
-export type { ClientTools, Incarnation } from '../node/index.ts';
+export type { ClientTools } from '../node/index.ts';
 export { coreOf, hostDifferences, isOnLinux, stacksOf } from '../linux/index.ts';
 export { fieldsReadBy } from './checks/rules.ts';
 export { describeOf, type Describe } from './describe.ts';

@@ -12,7 +12,6 @@ export { HeapWatch } from './heap.ts';
 export { findHoldings, type Holdings } from './held/index.ts';
 export { TickCache } from './history.ts';
 export { compileCommand, compileProgram, getRealmNow, type CompiledProgram } from './host.ts';
-export type { Incarnation } from './incarnation.ts';
 export type { Instance } from './inside/instance.ts';
 export { unknownHostText } from './inside/net/errors.ts';
 export type { ClientTools } from './inside/phases/client.ts';

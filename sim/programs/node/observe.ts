@@ -2,24 +2,12 @@
  * Lets a program expose its state and operations to the rules of a simulation. In production these
  * functions have no effect.
  */
+import type { Door, Input } from './door.ts';
 
-/** The interface to the simulation, which a simulated program finds at `globalThis[DOOR]`. */
-export interface Door {
-  observe(view: object): void;
-  /** Starts an operation and returns its id. */
-  begin(input: Input): number;
-  /** `isMissing`: the output is null because the server has answered 404. */
-  end(id: number, outcome: 'ok' | 'fail' | 'info', output: unknown, isMissing?: boolean): void;
-  isRemoved?(id: string): boolean;
-  nowMs?(): number;
-}
+export type { Input };
 
-/** A client's request: `{ type: 'write', key: 'x', value: 1 }`. */
-export interface Input {
-  readonly type: string;
-  readonly [field: string]: unknown;
-}
-export const DOOR = Symbol.for('schism.program');
+/** As in `door.ts`. Programs get this module alone, so it imports no value. */
+const DOOR = Symbol.for('schism.program');
 
 const door = (): Door | undefined => (globalThis as { [DOOR]?: Door })[DOOR];
 

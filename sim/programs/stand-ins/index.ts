@@ -14,6 +14,7 @@ import { smtpOptions, type SmtpOptions } from './smtp/options.ts';
 
 export type { Exchange, Launch, Probe, Server, ServerNode, ViewTools } from './real/server.ts';
 
+/** A configured service. Pass it as a program, or as its `run`. */
 export interface StandIn {
   readonly standIn: string;
   /** Validated, with defaults filled in. The program does not check them again. */
@@ -64,7 +65,7 @@ export const http = (routes: HttpRoutes, port = 80): StandInOf<'http'> =>
 /** An MQTT broker. It needs the package aedes. */
 export const mqtt = (options: MqttOptions = {}): StandIn => configured('mqtt', options);
 
-/** Postgres: the installed server if there is one, else the package @electric-sql/pglite. */
+/** Postgres: the installed server if there is one, else the package `@electric-sql/pglite`. */
 export const postgres = (options: PostgresOptions = {}): StandInOf<'postgres'> =>
   configured('postgres', options);
 

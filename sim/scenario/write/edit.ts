@@ -22,7 +22,7 @@ export function isWritten(text: string, path: readonly string[]): boolean {
   return parseDocument(text).hasIn(path);
 }
 
-/** The text must be a valid scenario. */
+/** Changes values in the YAML of a valid scenario, and keeps its comments. */
 export function editScenario(text: string, edits: readonly Edit[]): string {
   const document = parseDocument(text);
   keepAsTyped(document);

@@ -11,6 +11,7 @@ import { Turns } from './turns.ts';
 import type { MakeWorld, Variant } from './variant.ts';
 import { whyNeeded, type Need } from './why.ts';
 
+/** The failing run that `shrink` gets, and how to make its world again. */
 export interface ShrinkRequest {
   readonly makeWorld: MakeWorld;
   /** The variant of the world in which the violation was found. */
@@ -49,7 +50,7 @@ export interface ShrinkRequest {
   readonly verdicts?: Int32Array;
 }
 
-export interface Progress {
+interface Progress {
   /** The name of the current pass. */
   readonly pass: string;
   readonly before: number;
@@ -64,6 +65,7 @@ export interface ShrunkStep extends Step {
   readonly need: Need | null;
 }
 
+/** The result of `shrink`: the steps that are left, and their violation. */
 export interface Shrunk {
   readonly steps: readonly ShrunkStep[];
   readonly violation: Violation;

@@ -2,7 +2,7 @@
 import type { Shrunk, ShrunkStep } from './shrink.ts';
 import type { Need } from './why.ts';
 
-export interface StoryLine {
+interface StoryLine {
   /** From 1. */
   readonly number: number;
   /** The event's label. */

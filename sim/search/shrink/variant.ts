@@ -6,7 +6,7 @@ import type { Move } from './move.ts';
  * `as configured` keeps the fault timeline and random loss and duplication. `calm` removes them.
  * `doubled` removes them too, but duplicates every message.
  */
-export type LinkFaults = 'as configured' | 'doubled' | 'calm';
+type LinkFaults = 'as configured' | 'doubled' | 'calm';
 
 /** The properties of a world that the shrinker can simplify. */
 export interface Variant {
@@ -17,7 +17,7 @@ export interface Variant {
   readonly instantDisk: boolean;
 }
 
-/** The world as it was configured. */
+/** The variant of a world as it was configured, from which `shrink` starts. */
 export function variantOf({ nodes, clients, network, director, disk }: WorldConfig): Variant {
   const isCalm = director === null && network.lossPpm === 0 && network.duplicatePpm === 0;
   return {

@@ -23,7 +23,7 @@ const PART_ONE_IN = 2;
 const MAX_PARTITION_TENTHS = 5;
 
 /** When all faults of a run are over. */
-export const HEAL_AT_US = 4_000_000;
+const HEAL_AT_US = 4_000_000;
 /** Leaves time to check bounded liveness after the last fault. End-of-run checks may extend it. */
 export const SWARM_US = 9_000_000;
 const MOST_EVENTS = 20_000;

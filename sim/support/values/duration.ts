@@ -13,7 +13,7 @@ const UNITS: Readonly<Record<string, number>> = {
 /** A number with a unit, which is required. */
 export const durationPattern = /^(-?)(\d{1,9}(?:\.\d{1,6})?)(us|ms|s|m|h)$/;
 
-/** Microseconds, or null when the text is not a duration. */
+/** The microseconds in a text such as `1.5s`, or null if it is not a duration. */
 export function parseDuration(text: string): number | null {
   const match = durationPattern.exec(text);
   if (match === null) return null;

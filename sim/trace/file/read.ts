@@ -11,6 +11,7 @@ import type { Reread } from './paged.ts';
 import { scan } from './scan.ts';
 import { unpack } from './unpack.ts';
 
+/** The result of `readTrace`: the trace as far as it is whole, and what is wrong with the file. */
 export interface ReadResult {
   /** Null when not even the beginning could be read. */
   readonly trace: Trace | null;

@@ -1,6 +1,6 @@
 /** Every command and setting of the real Redis is implemented, or reported as not simulated. */
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { DOOR } from '../../../sim/programs/node/observe.ts';
+import { DOOR } from '../../../sim/programs/node/door.ts';
 import { withRedis } from '../../programs/stand-ins/redis/with-redis.ts';
 import { Line } from './play.ts';
 import { isInstalled, startRealRedis } from './real-redis.ts';

@@ -41,18 +41,9 @@ const otherCommands = {
 };
 
 const otherExports = {
-  'it runs no code under test': ['check', 'register', 'observe', 'historyMatchers', 'NoEffect'],
-  'it is an input of a property': [
-    'subject',
-    'clientOperations',
-    'faultPlans',
-    'operationKinds',
-    'planKinds',
-  ],
+  'it runs no code under test': ['historyMatchers', 'NoEffect'],
+  'it is an input of a property': ['subject'],
   'it is a part of `schedules` or `scenarios`': [
-    'Schedule',
-    'ScheduleArbitrary',
-    'GeneratedScenario',
     'runMatchers',
     'plugin',
     'reporter',

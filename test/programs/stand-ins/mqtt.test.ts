@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connect, type MqttClient } from 'mqtt';
 import { expect, test, vi } from 'vitest';
-import { DOOR } from '../../../sim/programs/node/observe.ts';
+import { DOOR } from '../../../sim/programs/node/door.ts';
 import { mqttOptions, type MqttOptions } from '../../../sim/programs/stand-ins/mqtt/options.ts';
 import { start } from '../../../sim/programs/stand-ins/mqtt/start.ts';
 import { slow } from '../../helpers/slow.ts';

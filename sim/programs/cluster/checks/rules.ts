@@ -15,6 +15,7 @@ export type { Programs, RuleTime, Shown, TimedRule };
 export type Rule = (programs: Programs) => boolean | string;
 /** Rules by their titles. */
 export type Rules = Readonly<Record<string, Rule>>;
+/** Rules that may read the time, by their titles. */
 export type TimedRules = Readonly<Record<string, TimedRule>>;
 type KeyedRules = Readonly<Record<string, KeyedRule>>;
 

@@ -42,7 +42,10 @@ type UsualName =
 /** Like parsed JSON, a noted value is untyped. */
 type Noted = ReturnType<typeof JSON.parse>;
 
-/** Each stand-in under its host name, and the values that clients recorded with `note`. */
+/**
+ * What `finally` gets: each stand-in under its host name, and the values that clients recorded with
+ * `note`.
+ */
 export type FinalTools<Name extends string = string> = Readonly<
   Record<Name | `${Name}-${number}`, StandInView> &
     Record<string extends Name ? UsualName : never, StandInView>

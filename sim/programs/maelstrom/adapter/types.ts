@@ -18,6 +18,7 @@ type Adapter<Operations> = (
   hosts: readonly string[],
 ) => Result<Operations & Connection>;
 
+/** The default export of an adapter for the workload `register`. */
 export type RegisterAdapter = Adapter<{
   /** Null if the key has no value. */
   read(request: { key: number }): Result<number | null>;
@@ -26,18 +27,21 @@ export type RegisterAdapter = Adapter<{
   cas?(request: { key: number; from: number; to: number }): Result<boolean>;
 }>;
 
+/** The default export of an adapter for the workload `set`. */
 export type SetAdapter = Adapter<{
   add(request: { element: number }): unknown;
   /** All elements, in any order. */
   read(): Result<readonly number[]>;
 }>;
 
+/** The default export of an adapter for the workload `counter`. */
 export type CounterAdapter = Adapter<{
   add(request: { delta: number }): unknown;
   /** The sum, which is 0 at first. */
   read(): Result<number>;
 }>;
 
+/** The default export of an adapter for the workload `log`. */
 export type LogAdapter = Adapter<{
   /** Appends to the log of this key, and returns the offset of the message. */
   send(request: { key: number; msg: number }): Result<number>;
@@ -48,10 +52,12 @@ export type LogAdapter = Adapter<{
   }): Result<readonly (readonly [offset: number, msg: number])[]>;
 }>;
 
+/** One append or read of a transaction in a `ListAppendAdapter`. */
 export type TransactionStep =
   | [kind: 'append', key: number, element: number]
   | [kind: 'r', key: number, list: readonly number[] | null];
 
+/** The default export of an adapter for the workload `list-append`. */
 export type ListAppendAdapter = Adapter<{
   /** Performs the steps in one transaction, and returns them with the lists that were read. */
   txn(request: { txn: TransactionStep[] }): Result<readonly TransactionStep[]>;

@@ -1,6 +1,6 @@
 /** Implements the calls that programs and stand-ins make to the simulator; see `../observe.ts`. */
 import type { Plain } from '../../../engine/index.ts';
-import { DOOR, type Door } from '../observe.ts';
+import { DOOR, type Door } from '../door.ts';
 import { BRIDGE, type Bridge } from '../bridge.ts';
 import { plain } from '../plain.ts';
 import { asHost, running, runtime } from '../runtime.ts';

@@ -6,7 +6,7 @@ import { readFileSync, writeSync } from 'node:fs';
 import Module from 'node:module';
 import { inspect } from 'node:util';
 import { isMainThread, threadId } from 'node:worker_threads';
-import { DOOR, type Door } from '../observe.ts';
+import { DOOR, type Door } from '../door.ts';
 import { plain } from '../plain.ts';
 import { compiled, imported } from './ask-host.ts';
 import { EXIT, FIRST_PROCESS, OBSERVED, OWN_MODULE, WORKER_ERROR, type Exit } from './names.ts';

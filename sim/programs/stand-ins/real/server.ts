@@ -23,6 +23,7 @@ export interface Probe {
   readonly expect?: RegExp | ((reply: Buffer) => boolean);
 }
 
+/** How one node of a `Server` starts: its arguments, variables and files. */
 export interface Launch {
   readonly args?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
@@ -60,6 +61,7 @@ export interface ViewTools {
   readonly refuse: (why: string) => never;
 }
 
+/** Says how to run an installed server: how a node starts, and when it is ready. */
 export interface Server<Options = Readonly<Record<string, unknown>>> {
   /** Names on the `PATH` or in `/usr/sbin`, or paths. The first that exists runs. */
   readonly executables: readonly string[];

@@ -9,6 +9,7 @@ import { Load } from './load.ts';
 import { DATA_NOTE } from './data.ts';
 import { httpClient, type HttpClient } from './http-client.ts';
 
+/** What the `client` function of a test gets, to call the programs and to record what it saw. */
 export interface ClientTools {
   /** One of the values, chosen by the seed of the run. */
   readonly pick: <const Values extends readonly unknown[]>(...values: Values) => Values[number];
