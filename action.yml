@@ -1,7 +1,7 @@
 # This action runs the Schism package that your project has installed. Use it after `npm ci`:
 #
 #   - uses: ./node_modules/schism
-#     with: { command: search, strict: '0.14.0' }
+#     with: { command: search, strict: true }
 #
 # The comment needs `permissions: { contents: read, pull-requests: write }`.
 name: Schism
@@ -50,7 +50,7 @@ inputs:
     description: The real server's executable; with several, one program=path per line
     default: ''
   strict:
-    description: A release, such as 0.14.0, whose gaps make a scenario inconclusive; true means 0.8.0
+    description: With true, a gap such as a check without evidence makes a scenario inconclusive
     default: 'false'
   require-all-runs:
     description: If true, a scenario is inconclusive if the time limit ends its runs

@@ -2,8 +2,8 @@
 import { familyOf, METRICS } from '../../sim/cli/campaign/metrics.ts';
 import { IGNORED, NOT_APPLIED, serviceSchema } from '../../sim/programs/compose/file/service.ts';
 import { KNOWN, UNSUPPORTED } from '../../sim/programs/compose/image/stand-ins.ts';
-import { CODES, fullTemplate, isGap, RELEASES, rowOf } from '../../sim/reasons/index.ts';
-import type { Code, Strict } from '../../sim/reasons/index.ts';
+import { CODES, fullTemplate, rowOf } from '../../sim/reasons/index.ts';
+import type { Code } from '../../sim/reasons/index.ts';
 import { support } from '../../sim/programs/linux/calls/support.ts';
 import { getRealm } from '../../sim/programs/node/host.ts';
 import { refusals } from '../../sim/programs/node/inside/modules/refusals.ts';
@@ -16,18 +16,12 @@ function codeCells(code: Code): Row {
 
 export function codes(): string {
   const listed = (some: readonly Code[]): string => table(['code', 'message'], some.map(codeCells));
-  const gapsOf = (strict: Strict): Code[] => CODES.filter((code) => isGap({ code }, strict));
   return [
     'These are the codes of [a verdict](../inconclusive.md#the-verdict-in-json). ' +
       'A name in braces, other than `{leader}`, is a field of `data`. ' +
       'A message has only those of its remedies that apply to the test, or more specific ones.',
     '## A strict test does not pass with these',
-    listed(gapsOf(true)),
-    ...RELEASES.slice(1).flatMap((release, i) => {
-      const added = gapsOf(release).filter((code) => !isGap({ code }, RELEASES[i]));
-      const note = `These only warn unless \`strict\` names ${release} or a later release.`;
-      return added.length === 0 ? [] : [`## Gaps since ${release}`, note, listed(added)];
-    }),
+    listed(CODES.filter((code) => rowOf(code).isGap)),
     '## A strict test passes with these warnings',
     listed(CODES.filter((code) => !rowOf(code).isGap)),
   ].join('\n\n');

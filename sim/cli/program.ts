@@ -15,7 +15,7 @@ import {
 import type { Io } from './terminal/index.ts';
 import { withExamplesFound } from './examples.ts';
 import { expandPatterns } from './patterns.ts';
-import { withStrictValue } from './strict-flag.ts';
+import { withoutStrictValue } from './strict-flag.ts';
 import { registerAdvise } from './advise/index.ts';
 import { registerCampaign } from './campaign/index.ts';
 import { registerCheck } from './check/index.ts';
@@ -48,7 +48,7 @@ export async function runCli(args: readonly string[], io: Io): Promise<void> {
       program.configureOutput({ writeErr: (text) => io.note(withExamplesFound(text)) });
       program.help({ error: true });
     }
-    await program.parseAsync(withStrictValue(args), { from: 'user' });
+    await program.parseAsync(withoutStrictValue(args), { from: 'user' });
   } catch (error) {
     const code = reportError(error, args, io);
     if (code === ExitCode.inconclusive && args.includes('--json')) {

@@ -31,7 +31,7 @@ export const ENDED_EARLY = 'check-ended-early';
 /** The warning that takes the place of a violation after a lie that lacks a required field. */
 export const MALFORMED_LIE = 'malformed-lie';
 
-/** The same after a lie from another run, in a test that is older than such lies. */
+/** The same after a lie from another run, in a test that does not trust such lies. */
 export const BORROWED_LIE = 'borrowed-lie';
 
 export const SPOILED_EVIDENCE = 'spoiled-evidence-accepted';

@@ -4,7 +4,6 @@ import type { CheckNote, Invariant, Observation, RunFact, World } from '../engin
 import { needsWholePhase } from '../faults/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 import { catalogue, invariants, RAFT_EARLY_WARNINGS } from '../load/registry/index.ts';
-import { isStrict } from '../reasons/index.ts';
 import { isSometimesRule } from './goals.ts';
 
 /** Without `judged` a monitor's deadline is unknown. Less time than this is taken as too little. */
@@ -34,14 +33,14 @@ function hasEnded(world: World): boolean {
 /** What a run of a protocol has left without evidence. */
 export function protocolNotes(scenario: Scenario, world: World): CheckNote[] {
   const isOwn = !catalogue.protocols.has(scenario.protocol);
-  if (!isOwn && !isStrict(scenario.strict) && scenario.invariants === undefined) return [];
+  if (!isOwn && !scenario.strict && scenario.invariants === undefined) return [];
   const open = [...world.unjudged, ...lackingPhase(world)];
   const notes = world.config.invariants.flatMap((invariant): CheckNote[] => {
     const { id } = invariant;
     if (!open.includes(id) || isSometimesRule(scenario, id)) return [];
     const isUsers = isOwn && !isBuiltIn(id);
     if (!isEventual(invariant)) return isUsers ? [lacks(id, 'subject')] : [];
-    const isAsked = isStrict(scenario.strict) || scenario.invariants?.includes(id) === true;
+    const isAsked = scenario.strict === true || scenario.invariants?.includes(id) === true;
     return isUsers || isAsked || needsWholePhase(invariant) ? [lacks(id, 'quiet-phase')] : [];
   });
   for (const id of endingIn(world)) if (!hasEnded(world)) notes.push(lacks(id, 'end'));

@@ -19,7 +19,7 @@ import { lockWarnings } from './locks.ts';
 import { maelstromWarnings } from './maelstrom.ts';
 import { progressWarnings } from './progress.ts';
 import { raftReasons } from './raft-inconclusive.ts';
-import { reason, rowOf, type Reason, isStrict } from '../reasons/index.ts';
+import { reason, rowOf, type Reason } from '../reasons/index.ts';
 import { slipGaps } from './slips.ts';
 import { slowPackageWarnings } from './slow-packages.ts';
 import { suspiciousSteps } from './suspicious-steps.ts';
@@ -183,7 +183,7 @@ function historyGaps(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
     return [reason('default-clients-unserved', data, featuresOf(scenario, tally))];
   }
   // A scenario of a built-in protocol may only show its writes.
-  const isTest = isStrict(scenario.strict) || !catalogue.protocols.has(scenario.protocol);
+  const isTest = scenario.strict === true || !catalogue.protocols.has(scenario.protocol);
   if (!isTest) return [];
   const hasRead = tally['has-read'] || tally['has-read-after-fault'];
   if (tally['has-history'] && !hasRead)

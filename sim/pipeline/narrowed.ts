@@ -1,6 +1,5 @@
 /** A scenario whose `invariants` Schism has shortened, so that it shows one failure. */
 import { tryChanged, type Subject } from '../load/run/index.ts';
-import { isGap } from '../reasons/index.ts';
 import { setting } from '../scenario/index.ts';
 
 /**
@@ -9,7 +8,7 @@ import { setting } from '../scenario/index.ts';
  */
 export function skippingUnlisted(narrowed: Subject): Subject {
   const { strict, skip = [] } = narrowed.scenario;
-  if (!isGap({ code: 'defaults-unchecked' }, strict)) return narrowed;
+  if (!strict) return narrowed;
   const ids = narrowed.prepare('1').world.unlisted?.map(({ id }) => id) ?? [];
   if (ids.length === 0) return narrowed;
   return tryChanged(narrowed, setting({ skip: [...skip, ...ids] })) ?? narrowed;

@@ -35,7 +35,7 @@ export const testOptions = z
     skip: z.array(z.string()),
     /** The executables of real servers: `path`, or `program=path`. */
     bin: z.array(z.string()),
-    /** Replaces the scenario's `strict`, but `true` keeps a release that it names. */
+    /** Replaces the scenario's `strict`. */
     strict: strictValue,
     requireAllRuns: z.boolean(),
     /** The search ends once it has this many distinct failures. */

@@ -7,7 +7,6 @@ import { attempts, UsageError } from '../support/io/index.ts';
 import { withFaultModel } from './find/fault-model.ts';
 import type { TestOptions } from './options.ts';
 import { checkStrategy } from './find/strategies.ts';
-import { strictWith } from '../reasons/index.ts';
 
 /** What precedes the name of an option in a message. */
 type Prefix = '' | '--';
@@ -33,7 +32,7 @@ export function withOptions(written: Subject, options: TestOptions, prefix: Pref
   }
   if (skip.length > 0) set('skip', [...new Set([...(subject.scenario.skip ?? []), ...skip])]);
   if (bounds !== undefined) set('bounds', { ...subject.scenario.bounds, ...bounds });
-  if (strict !== undefined) set('strict', strictWith(strict, subject.scenario.strict));
+  if (strict !== undefined) set('strict', strict);
   if (faults !== undefined) {
     subject = attempt(() => withFaultModel(subject, faults, `${prefix}faults`)) ?? subject;
   }

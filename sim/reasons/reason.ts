@@ -14,11 +14,6 @@ export interface Reason {
   readonly message: string;
 }
 
-/** The type of 0.7.0. A `switch` over its codes must still compile, so it gains no member. */
-export interface ReleasedReason extends Omit<Reason, 'code'> {
-  readonly code: Exclude<Code, CodeWith<{ since: string }>>;
-}
-
 /** For users' programs. An editor completes today's codes, and a later release may add others. */
 export interface OpenReason extends Omit<Reason, 'code'> {
   readonly code: Code | (string & {});
@@ -64,6 +59,11 @@ export function reason<One extends CodeWith<Templated>>(
 
 export function described(code: Code, message: string, data: Reason['data'] = {}): Reason {
   return { code, data, message };
+}
+
+/** Whether a strict test is inconclusive with this warning. */
+export function isGap({ code }: Pick<Reason, 'code'>): boolean {
+  return rowOf(code).isGap;
 }
 
 export function messagesOf(reasons: readonly Reason[]): string[] {

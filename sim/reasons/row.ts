@@ -1,6 +1,5 @@
 /** All that Schism knows about one code of a reason or warning. */
 import type { Feature } from './features.ts';
-import type { Release } from './releases.ts';
 
 export type Row = Traits & (Templated | Described);
 
@@ -47,11 +46,4 @@ interface Traits {
   readonly isSymptom?: true;
   /** It is about one step of a run, so `stop_at_warning` can name it. */
   readonly isAboutStep?: true;
-  /**
-   * The release that added it, if that came after 0.7.0. `ReleasedReason` lacks such a code, and
-   * it only warns if `strict` names an earlier release.
-   */
-  readonly since?: Release;
-  /** The release that made it a gap, if not `since`: it was a warning, or part of another code. */
-  readonly gapSince?: Release;
 }

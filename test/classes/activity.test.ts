@@ -31,7 +31,7 @@ test('few decisions after a change of leader are a gap of 0.11.0', () => {
   const leaderless = { searched: 200, 'class-decided': 200 };
   const tally = { ...leaderless, 'class-led': 200, 'class-decided-after-change': 1 };
   const gaps = fewDecisionsGaps(scenario, tally);
-  expect(gaps.map((gap) => [isGap(gap, '0.10.0'), isGap(gap, '0.11.0')])).toEqual([[false, true]]);
+  expect(gaps.map(isGap)).toEqual([true]);
   expect(fewDecisionsGaps(scenario, { ...tally, 'class-decided-after-change': 20 })).toEqual([]);
   expect(fewDecisionsGaps(scenario, { ...tally, lied: 150 })).toEqual([]);
   expect(fewDecisionsGaps(scenario, leaderless)).toEqual([]);
@@ -46,6 +46,6 @@ test('the advice on packages keeps the shared ones, omits small ones, and is no 
   };
   const [advice] = slowPackageWarnings(tally);
   expect(advice?.message).toContain('export const sharedPackages = ["zod","lodash"]');
-  expect(advice && isGap(advice, '0.11.0')).toBe(false);
+  expect(advice && isGap(advice)).toBe(false);
   expect(slowPackageWarnings({ ...tally, 'class-events': 100_000 })).toEqual([]);
 });

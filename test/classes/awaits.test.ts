@@ -107,7 +107,7 @@ slow.each([
   const body = `decisions.push(1);
     setTimeout(() => host.disk.write(1).catch((error) => { ${reaction}; }), 200);`;
   const faults = [{ at: '100ms', disk: { nodes: ['n1'], problem: 'failing' }, for: '200ms' }];
-  expectExit(await run(moduleWith(body), { faults, strict: '0.9.0' }), code);
+  expectExit(await run(moduleWith(body), { faults, strict: true }), code);
 });
 
 slow('a node that a failed write has ended starts again', async () => {

@@ -52,25 +52,25 @@ const LYING = {
 const FLAGS = ['-n40', '--strategy', 'attack', '--shrink-attempts', '1'];
 
 slow('a class that uses a key of node:crypto gets no such lie', async () => {
-  const { text } = await search(BY_HMAC, { ...LYING, strict: '0.13.0' }, FLAGS);
+  const { text } = await search(BY_HMAC, LYING, FLAGS);
   expect(text).toContain('no violation');
   expect(text).not.toContain('message from another run');
   expect(text.replaceAll(/\s+/g, ' ')).toContain('none was borrowed');
 });
 
-slow('with cryptography in plain JavaScript, an older test only warns', async () => {
+slow('with cryptography in plain JavaScript, a lenient test only warns', async () => {
   const { code, text } = await search(BY_HAND, LYING, FLAGS);
   expect(code, text).toBe(0);
   expect(text).toContain('after a lie with a message from another run');
 });
 
-slow('a newer test fails, and its report says that the lie was borrowed', async () => {
-  const { code, text } = await search(BY_HAND, { ...LYING, strict: '0.13.0' }, FLAGS);
+slow('a strict test fails, and its report says that the lie was borrowed', async () => {
+  const { code, text } = await search(BY_HAND, { ...LYING, strict: true }, FLAGS);
   expect(code, text).toBe(1);
   expect(text).toContain('a lie has a message from another run');
 });
 
-slow('an older test that expects the violation still finds it', async () => {
+slow('a lenient test that expects the violation still finds it', async () => {
   const { code, text } = await search(BY_HAND, { ...LYING, expect: 'violates' }, FLAGS);
   expect(code, text).toBe(0);
   expect(text).toContain('a lie has a message from another run');

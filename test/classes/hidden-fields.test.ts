@@ -44,7 +44,7 @@ slow('a hidden field that changes later is compared too', async () => {
   const body = `const key = Symbol('body');
     decisions.push({ [key]: 0 });
     setTimeout(() => (decisions[0][key] = host.id), 100);`;
-  const { code, text } = await run(moduleWith(body), { strict: '0.10.0' });
+  const { code, text } = await run(moduleWith(body), { strict: true });
   expect([code, text]).toEqual([3, expect.stringContaining('differ only under Symbol(body)')]);
 });
 

@@ -5,7 +5,7 @@ import { classProject } from './project.ts';
 import { ALWAYS_LYING, BAD_SEAL, claiming, VERIFIES, withLie } from './signer.ts';
 
 const { run } = classProject();
-const STRICT = { ...ALWAYS_LYING, strict: '0.13.0' };
+const STRICT = { ...ALWAYS_LYING, strict: true };
 
 slow('a pass counts the lies that changed a node, and those that were verified', async () => {
   const { code, text } = await run(claiming('signature', VERIFIES), STRICT);
@@ -20,7 +20,7 @@ slow.each([
   const { code, text } = await run(claiming(seal, check), STRICT);
   expect(code, text).toBe(3);
   expect(text.replaceAll(/\s+/g, ' ')).toContain(cause);
-  expect((await run(claiming(seal, check), { ...STRICT, strict: '0.12.0' })).code).toBe(0);
+  expect((await run(claiming(seal, check), { ...STRICT, strict: false })).code).toBe(0);
 });
 
 slow('an exception after a malformed lie only warns, and shows the line', async () => {

@@ -121,7 +121,7 @@ const CLUSTER = 'liveness/cluster-decides';
 const OF_FOUR = { ...NAMED, invariants: [CLUSTER], cluster_config: { nodes: 4 } };
 
 slow('a replica may wait under the check for PBFT, to which the other check points', async () => {
-  const waiting = { ...OF_FOUR, options: { flaw: 'forgets-n3' }, strict: '0.10.0' };
+  const waiting = { ...OF_FOUR, options: { flaw: 'forgets-n3' }, strict: true };
   const { code, text } = await search(sequencer, waiting, FLAGS);
   expect(code, text).toBe(0);
   const both = await search(sequencer, { ...waiting, invariants: [CLUSTER, ID] }, FLAGS);
@@ -160,12 +160,12 @@ slow.each([
   },
 );
 
-slow('unasked, a stall warns with its story, and is a gap only of 0.10.0', async () => {
+slow('unasked, a stall warns with its story, and is a gap', async () => {
   const options = { flaw: 'forgets-n3' };
-  const { code, text } = await search(sequencer, { options, strict: true }, FLAGS);
+  const { code, text } = await search(sequencer, { options }, FLAGS);
   expect(code, text).toBe(0);
   expect(text).toMatch(/example: n1 decides a new command, but n3 does not[^]*story: /);
-  expect((await search(sequencer, { options, strict: '0.10.0' }, FLAGS)).code).toBe(3);
+  expect((await search(sequencer, { options, strict: true }, FLAGS)).code).toBe(3);
 });
 
 slow('naming only this check keeps the default invariants', async () => {

@@ -172,9 +172,7 @@ test.each(['--protocol --campaign', '--programs', '--raft'])(
     const tests = names.filter((name) => /\.(?:ya?ml|test\.\w+)$/.test(name));
     expect(tests).not.toEqual([]);
     for (const name of tests) {
-      expect(readFileSync(join(where, name), 'utf8'), name).toMatch(
-        /strict: '0\.14\.0'|--strict=0\.14\.0/,
-      );
+      expect(readFileSync(join(where, name), 'utf8'), name).toMatch(/strict: true|--strict\s/);
     }
   },
 );
@@ -218,7 +216,7 @@ test('no command that init writes or prints can download a package named schism'
   expect(fetching.map((line) => line.trim())).toEqual([
     'npx --no schism scenarios/lock.yaml',
     'To test your own programs: npx --no schism init --programs',
-    '- run: npx --no schism run --strict=0.14.0 scenarios/leader-crash.yaml scenarios/lock.yaml',
+    '- run: npx --no schism run --strict scenarios/leader-crash.yaml scenarios/lock.yaml',
   ]);
   expect(out).toContain(`npm install --save-dev --install-links ${quoted(process.cwd())} vitest`);
 });

@@ -116,10 +116,10 @@ slow('a monitor without a hash is a gap of an exhaustive search', async () => {
     `const monitor = { afterEvent: () => null, fork: () => monitor };
     export const invariants = [{ id: 'own/x', title: 'x', source: 'x', create: () => monitor }];`,
   );
-  const earlier = await search(source, { ...TWO, strict: '0.13.0' }, EXHAUSTIVE);
-  expect(earlier.code).toBe(0);
-  expect(earlier.text).toContain('own/x has no `hash`');
-  expect((await search(source, { ...TWO, strict: '0.14.0' }, EXHAUSTIVE)).code).toBe(3);
+  const lenient = await search(source, TWO, EXHAUSTIVE);
+  expect(lenient.code).toBe(0);
+  expect(lenient.text).toContain('own/x has no `hash`');
+  expect((await search(source, { ...TWO, strict: true }, EXHAUSTIVE)).code).toBe(3);
 });
 
 describe('a copy at the border', () => {

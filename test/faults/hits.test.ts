@@ -10,15 +10,15 @@ const folder = temporaryFolder();
 const ADDRESS = { at: '500ms', 'new-address': 'n1' };
 
 test.each([
-  ['a timeline', (strict: string) => run({ ...RAFT, strict, faults: [ADDRESS] })],
-  ['a model', (strict: string) => search(4, { ...RAFT, strict, faults: ['dns', 'crash'] })],
-])('under %s, a kind that hits nothing fails only a test of 0.14.0', async (_, exampleOf) => {
-  const codesUnder = async (strict: string) => {
+  ['a timeline', (strict: boolean) => run({ ...RAFT, strict, faults: [ADDRESS] })],
+  ['a model', (strict: boolean) => search(4, { ...RAFT, strict, faults: ['dns', 'crash'] })],
+])('under %s, a kind that hits nothing is a gap', async (_, exampleOf) => {
+  const codesUnder = async (strict: boolean) => {
     const { reasons } = await verdictOf(exampleOf(strict), folder);
     return reasons.map(({ code }) => code);
   };
-  expect(await codesUnder('0.13.0')).not.toContain('fault-hit-nothing');
-  expect(await codesUnder('0.14.0')).toContain('fault-hit-nothing');
+  expect(await codesUnder(false)).not.toContain('fault-hit-nothing');
+  expect(await codesUnder(true)).toContain('fault-hit-nothing');
 });
 
 function storyOf(fault: object, atMs: number): string | null {

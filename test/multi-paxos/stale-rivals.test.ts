@@ -31,7 +31,7 @@ function missed(nodes: number, stale: string, crashed: string, more: object = {}
 }
 
 function violated(scenario: object, seeds: number): string[] {
-  const tested = subject(scenario);
+  const tested = subject(JSON.stringify(scenario));
   return Array.from({ length: seeds }, (_, i) => {
     const run = runScenario(tested.prepare(String(i + 1)));
     expect(run.script).toBeNull();

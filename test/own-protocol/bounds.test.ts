@@ -69,7 +69,7 @@ slow('liveness is checked beyond the last epoch, and only with a quorum', async 
     'state.promises.length < 3',
   );
   const wrong = writeProject(folder, 'wrong', waitsForAll + termination);
-  expect((await searched(wrong, 'crashes=0', ...flags)).code).toBe(0);
+  expect((await searched(wrong, 'crashes=0', ...flags.slice(0, -1))).code).toBe(0);
   expect((await searched(wrong, 'epochs=1')).out).toContain('✗ consensus/termination: ');
 });
 

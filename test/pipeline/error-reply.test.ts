@@ -47,7 +47,7 @@ function pay(RETRIES: string, faults: object = { 'error-reply': true }) {
       programs: { bank: { run: bank }, shop: { run: shop, env: { RETRIES } } },
       always: { once: (all) => all.bank.every(({ isTwice }) => !isTwice) },
       faults,
-      strict: '0.9.0',
+      strict: true,
       ...limits,
     });
   return inFolder(folder, () => called(run));

@@ -120,7 +120,7 @@ describe('the reporter', () => {
   const clients = { workload: { clients: 2 }, invariants: [SAFETY] };
   const idleRules = { voteIsFree: () => false };
   const idle = raftWith(idleRules, clients);
-  const right = raftWith({}, clients);
+  const right = raftWith({}, { workload: clients.workload, skip: ['raft/liveness'] });
   const options = { seed: 1, numRuns: 20, reporter };
   const strictly = { ...options, reporter: reportingTo(folder, { strict: true }) };
   const GAP = /no operation was confirmed/;

@@ -30,7 +30,7 @@ function missed(added: readonly string[], crashed: string, more: object = {}): o
 }
 
 function violations(scenario: object, seeds: number, protocol?: AnyProtocol): Violation[] {
-  const tested = subject(scenario);
+  const tested = subject(JSON.stringify(scenario));
   return Array.from({ length: seeds }, (_, i) => {
     const prepared = tested.prepare(String(i + 1));
     const run = runScenario({

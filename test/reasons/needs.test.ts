@@ -76,8 +76,8 @@ test('a single run gets neither early snapshots nor crashes by itself', () => {
 });
 
 slow.each([
-  ['0.10.0', 0],
-  ['0.11.0', 3],
+  [false, 0],
+  [true, 3],
 ])('under strict: %s, a search without the needed clients exits with %i', async (strict, exit) => {
   const input = JSON.stringify({ ...RAFT, mutants: ['read-local-leader'], strict });
   const { code, out } = await cli(['search', '-', '--seed', '1', '--runs', '20', '-j1'], { input });

@@ -54,7 +54,7 @@ test('a schedule gets the earlier client only if that helps', () => {
 test.each([
   [{ retry_on: [] }, {}, 0],
   [{ abort_on: ['TIMEOUT'] }, {}, 0],
-  [{ retry_on: [] }, { strict: '0.14.0' }, 1],
+  [{ retry_on: [] }, { strict: true }, 1],
 ])(
   "with %j and %j, a test of a user's sticky sessions exits with %d",
   async (retry, more, exit) => {

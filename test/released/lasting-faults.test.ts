@@ -33,7 +33,7 @@ slow.each([
   ],
   [
     'a server that needs no peer',
-    { ...split, protocol: 'overload', workload: { clients: 1, limit: 5 }, strict: '0.12.0' },
+    { ...split, protocol: 'overload', workload: { clients: 1, limit: 5 } },
   ],
   ...['raft', 'multi-paxos'].map((protocol): [string, object] => [
     `an idle leader of ${protocol} that its followers still hear`,

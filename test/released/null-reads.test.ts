@@ -28,7 +28,7 @@ for (let reads = 0; reads < 3; reads++) {
   await sleep(1000);
 }`;
 
-function runStore(strict: string): Promise<Result> {
+function runStore(strict: boolean): Promise<Result> {
   const scenario = {
     programs: { db: { run: './store.mjs' }, client: { run: './client.mjs' } },
     faults: [{ at: '1s', isolate: 'db', for: '1s' }],
@@ -44,15 +44,12 @@ function runStore(strict: string): Promise<Result> {
 
 const DOUBT = 'a read returned null';
 
-slow(
-  'a right store passes with a warning, which a later release makes a gap (seed 1)',
-  async () => {
-    const { code, out } = await runStore('0.13.0');
-    expect(code, out).toBe(0);
-    expect(out).toContain(DOUBT);
-    expect((await runStore('0.14.0')).code).toBe(3);
-  },
-);
+slow('a right store passes with a warning, which is a gap (seed 1)', async () => {
+  const { code, out } = await runStore(false);
+  expect(code, out).toBe(0);
+  expect(out).toContain(DOUBT);
+  expect((await runStore(true)).code).toBe(3);
+});
 
 const HISTORY = [
   { input: { type: 'add', by: 1 }, output: null },
@@ -71,7 +68,7 @@ test('so does its history in a file', async () => {
   const { code, out } = await cli(['check', '-'], { input });
   expect(code, out).toBe(0);
   expect(out).toContain(DOUBT);
-  expect((await cli(['check', '-', '--strict=0.14.0'], { input })).code).toBe(3);
+  expect((await cli(['check', '-', '--strict'], { input })).code).toBe(3);
 });
 
 test('a matcher accepts that history, and warns', () => {

@@ -49,7 +49,7 @@ slow.each([
   ],
   ['the options hold a recorder', protocolWith('{ value }', 'defaultOptions.started.length > 0')],
 ])('a right protocol passes if %s (seed 1)', async (_, source) => {
-  const fields = { ...NO_RESTARTS, strict: '0.13.0' };
+  const fields = NO_RESTARTS;
   for (const { code, text } of [await run(source, fields), await search(source, fields)]) {
     expect(code, text).toBe(0);
     expect(text).not.toContain('changed an object');
@@ -68,5 +68,5 @@ slow(
 );
 
 slow('a test of a later release gets copies (seed 1)', async () => {
-  expect((await run(oneObject, { strict: '0.14.0' })).code).toBe(1);
+  expect((await run(oneObject, { strict: true })).code).toBe(1);
 });

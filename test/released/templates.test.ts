@@ -3,7 +3,6 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
-import { CURRENT_RELEASE } from '../../sim/reasons/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
 
@@ -22,7 +21,7 @@ slow.each([
 slow('the election passes a strict search', async () => {
   await cli(['init', project, '--class']);
   const file = join(project, 'election/election.yaml');
-  const flags = ['--seed', '1', '--runs', '24', '--jobs', '1', '--strict', CURRENT_RELEASE];
+  const flags = ['--seed', '1', '--runs', '24', '--jobs', '1', '--strict'];
   const { code, out, err } = await cli(['search', file, ...flags]);
   expect(code, out + err).toBe(0);
 });

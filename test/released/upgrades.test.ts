@@ -45,20 +45,20 @@ const tagsCommands = classWith(
 
 // prettier-ignore
 slow.each([
-  ['a read that always fails', writing('SET a 1', 'LLEN a'), 'statement-refused', '0.9.0'],
-  ['a poison message', writing('INCRBY a many'), 'statement-refused', '0.9.0'],
-  ['a poison key', writing('LPUSH b 1', 'SET a 1', 'LPUSH a 1'), 'statement-refused', '0.9.0'],
-  ['a stop at the tick after a failed write', stopsLater, 'stop-unexplained', '0.9.0'],
-  ['a tag in the commands of a Raft', tagsCommands, 'symbol-not-compared', '0.10.0'],
-])('%s only warns under strict: true', async (_, { fields, files }, code, release) => {
+  ['a read that always fails', writing('SET a 1', 'LLEN a'), 'statement-refused'],
+  ['a poison message', writing('INCRBY a many'), 'statement-refused'],
+  ['a poison key', writing('LPUSH b 1', 'SET a 1', 'LPUSH a 1'), 'statement-refused'],
+  ['a stop at the tick after a failed write', stopsLater, 'stop-unexplained'],
+  ['a tag in the commands of a Raft', tagsCommands, 'symbol-not-compared'],
+])('%s is a gap', async (_, { fields, files }, code) => {
   const under = (strict: unknown) => inNewFolder(run({ ...fields, strict }, files));
-  expect(await under(true)).toMatchObject({ outcome: 'passed', warnings: [{ code }] });
-  expect(brief(await under(release))).toBe(`inconclusive ${code}`);
+  expect(await under(false)).toMatchObject({ outcome: 'passed', warnings: [{ code }] });
+  expect(brief(await under(true))).toBe(`inconclusive ${code}`);
 });
 
 slow('a refusal that is skipped, as 0.9.0 advised, is no gap', async () => {
   const { fields, files } = writing('INCRBY a many');
-  const skipping = { ...fields, skip: ['programs/writes-are-valid'], strict: '0.9.0' };
+  const skipping = { ...fields, skip: ['programs/writes-are-valid'], strict: true };
   expect(brief(await inNewFolder(run(skipping, files)))).toBe('passed');
 });
 
@@ -73,9 +73,8 @@ slow.each([
 });
 
 slow.each([
-  ['--strict', 'passed'],
-  ['--strict=0.9.0', 'inconclusive guesses-unserved'],
-  ['--strict=0.9.0 /health', 'passed'],
+  ['--strict', 'inconclusive guesses-unserved'],
+  ['--strict /health', 'passed'],
 ])('try %s on a worker that mentions a path of another service: %s', async (words, expected) => {
   const verdict = await inNewFolder(() => {
     write({

@@ -4,7 +4,7 @@ import { slow } from '../helpers/slow.ts';
 import { Project, RAFT } from './ask.ts';
 
 const project = new Project();
-const STRICT = { ...RAFT, strict: '0.12.0' };
+const STRICT = { ...RAFT, strict: true };
 const GUESS = ['rule-may-be-wrong'];
 
 test.each([
@@ -87,41 +87,27 @@ test.each([
 const COUNTING = 'function counting() { let calls = 0; return () => ++calls > 9; }';
 
 test.each([
-  [
-    'rule-value-unknown',
-    '0.11.0',
-    'always',
-    "(n) => n.filter((a) => a.role === 'Leader').length < 2",
-    '',
-  ],
-  ['rule-value-unknown', '0.11.0', 'always', '(n) => !n.some((a) => a.id === 1 && a.leads)', ''],
-  ['rule-field-missing', '0.11.0', 'always', '(n) => !n.some((a) => a.term.round > 1)', ''],
-  [
-    'rule-field-misused',
-    '0.11.0',
-    'sometimes',
-    '(n) => n.some((a) => a.votedFor !== undefined)',
-    '',
-  ],
-  ['rule-keeps-state', '0.11.0', 'sometimes', '() => ++calls > 9', 'let calls = 0;'],
-  ['rule-has-memory', '0.12.0', 'sometimes', 'counting()', COUNTING],
-  ['rule-has-memory', '0.12.0', 'sometimes', '() => left-- < 0', 'let left = 9;'],
+  ['rule-value-unknown', 'always', "(n) => n.filter((a) => a.role === 'Leader').length < 2", ''],
+  ['rule-value-unknown', 'always', '(n) => !n.some((a) => a.id === 1 && a.leads)', ''],
+  ['rule-field-missing', 'always', '(n) => !n.some((a) => a.term.round > 1)', ''],
+  ['rule-field-misused', 'sometimes', '(n) => n.some((a) => a.votedFor !== undefined)', ''],
+  ['rule-keeps-state', 'sometimes', '() => ++calls > 9', 'let calls = 0;'],
+  ['rule-has-memory', 'sometimes', 'counting()', COUNTING],
+  ['rule-has-memory', 'sometimes', '() => left-- < 0', 'let left = 9;'],
   [
     'rule-has-memory',
-    '0.12.0',
     'sometimes',
     '([{ log }]) => seen.has(log) || !seen.add(log)',
     'const seen = new WeakSet();',
   ],
-  ['rule-node-unknown', '0.12.0', 'always', "(n) => !n.some((a) => a.id === 'S1' && a.leads)", ''],
-])('%s is a gap from %s: %s %s', async (doubt, release, kind, rule, before) => {
+  ['rule-node-unknown', 'always', "(n) => !n.some((a) => a.id === 'S1' && a.leads)", ''],
+])('%s is a gap: %s %s', async (doubt, kind, rule, before) => {
   const keys = { ...RAFT, ...project.rule(kind, rule, before) };
-  const earlier = release === '0.12.0' ? '0.11.0' : '0.10.0';
-  expect(await project.ask({ ...keys, strict: release })).toMatchObject({
+  expect(await project.ask({ ...keys, strict: true })).toMatchObject({
     code: 3,
     doubts: [doubt],
   });
-  expect(await project.ask({ ...keys, strict: earlier })).toMatchObject({ code: 0 });
+  expect(await project.ask(keys)).toMatchObject({ code: 0 });
 });
 
 slow('the helpers and variables of TypeScript are read', async () => {

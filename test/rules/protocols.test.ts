@@ -33,10 +33,10 @@ test.each([
   else expect([doubts.length > 0, said]).toEqual([true, expect.stringMatching(doubt)]);
 });
 
-test('a doubt is a gap only of the release that added it', async () => {
+test('a doubt is a gap', async () => {
   const keys = { ...RAFT, skip: ['raft/liveness'], ...some('always', '!node.isLeader') };
-  expect((await project.ask({ ...keys, strict: '0.10.0' })).code).toBe(0);
-  expect((await project.ask({ ...keys, strict: '0.11.0' })).code).toBe(3);
+  expect((await project.ask(keys)).code).toBe(0);
+  expect((await project.ask({ ...keys, strict: true })).code).toBe(3);
 });
 
 test('a run does not say that a rule in doubt holds', async () => {
@@ -55,7 +55,7 @@ slow('a strict property names a missing field', async () => {
   const text = 'export const always = { rule: (nodes) => !nodes.some((n) => n.isLeader) };';
   const always = writtenPath('.', join(project.folder, project.write('mjs', text)));
   const cluster = subject({ ...RAFT, always });
-  const property = fc.property(schedules(cluster, { strict: '0.11.0' }), (run) => run.holds());
+  const property = fc.property(schedules(cluster, { strict: true }), (run) => run.holds());
   const check = async () => fc.assert(property, { seed: 1, numRuns: 4, plugins: [plugin()] });
   await expect(check).rejects.toThrow('reads isLeader');
 });

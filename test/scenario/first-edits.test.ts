@@ -45,7 +45,7 @@ test.each([
   const crashed = runText(JSON.stringify({ ...fields, schedule, shows: ['decided 1'] }), '1');
   expect(crashed.shows?.reached).toBe(stops ? 0 : 1);
 
-  const { code, out, err } = await run(JSON.stringify({ ...fields, strict: '0.10.0' }));
+  const { code, out, err } = await run(JSON.stringify({ ...fields, strict: true }));
   expect(code, out).toBe(0);
   expect(/use\s+7\s+nodes/.test(out + err)).toBe(stops);
 });

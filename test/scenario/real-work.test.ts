@@ -82,11 +82,11 @@ describe('a plain file', () => {
     saga: ['saga/taken-back-in-reverse', 'saga/values-restored'],
   };
   slow.each(stores.map(({ name }) => name))('of %s serves them, with no gap', async (protocol) => {
-    const scenario = { protocol, cluster_config: { nodes: 6 }, strict: '0.10.0' };
+    const scenario = { protocol, cluster_config: { nodes: 6 }, strict: true };
     const { code, data, confirmed } = await run(scenario);
     const invariants = withoutSubject[protocol];
     const warned = invariants ? { 'holds-vacuously': { invariants } } : {};
-    expect({ code, data }).toEqual({ code: 0, data: warned });
+    expect({ code, data }).toEqual({ code: invariants ? 3 : 0, data: warned });
     expect(confirmed).toBeGreaterThan(20);
   });
 
@@ -111,10 +111,10 @@ describe('a run that decides nothing', () => {
     expect(ids).not.toContain('multi-paxos/one-leader-a-ballot');
   });
 
-  test('is a gap from 0.10.0 on', async () => {
+  test('is a gap', async () => {
     const idle = { ...RAFT, ...NO_CLIENTS, protocol: 'two-phase-commit' };
-    expect((await run({ ...idle, strict: true })).code).toBe(0);
-    expect((await run({ ...idle, strict: '0.10.0' })).code).toBe(3);
+    expect((await run(idle)).code).toBe(0);
+    expect((await run({ ...idle, strict: true })).code).toBe(3);
   });
 
   test('is not one whose nodes have lost their decisions in a crash', async () => {
@@ -179,7 +179,7 @@ describe('shows', () => {
       code: 0,
       data: { 'not-shown': { missing: 'transfer' } },
     });
-    expect((await run({ ...unreachable, seed: 2, strict: '0.10.0' })).code).toBe(3);
+    expect((await run({ ...unreachable, seed: 2, strict: true })).code).toBe(3);
   });
 
   slow('is not asked of a search if the file describes one run, or with --faults', async () => {

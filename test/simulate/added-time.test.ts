@@ -115,7 +115,7 @@ async function verdictOf(options: object) {
 }
 
 slow('a rule that ends early is a gap with its run, unless the test has ended it', async () => {
-  const options = { ...optionsOf(40_000, NEVER), runs: 2, strict: '0.10.0' };
+  const options = { ...optionsOf(40_000, NEVER), runs: 2, strict: true };
   const [gap] = (await verdictOf(options)).reasons;
   const example = 'the rule "stock" returned false';
   expect(gap).toMatchObject({ code: 'check-ended-early', data: { example } });

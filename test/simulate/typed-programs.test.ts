@@ -1,13 +1,13 @@
 /** The guide's test needs no cast, and its mistakes do not compile. `npm run types` checks it. */
 import { expect, expectTypeOf, test } from 'vitest';
-import { program, simulate, type FinalTools, type Passed } from '../../sim/index.ts';
+import { program, simulate, type Passed } from '../../sim/index.ts';
 import type { SharedOptions, Simulated, SimulateOptions } from '../../sim/index.ts';
 import { postgres, redis } from '../../sim/programs/stand-ins/index.ts';
 
 const shared = {
   faults: ['kill', 'break', 'pause', 'partition', 'delay', 'clock', 'error-reply'],
   machine: { new_pids: true },
-  strict: '0.10.0',
+  strict: true,
 } satisfies SharedOptions;
 const aimed: SharedOptions<'db'> = { faults: { kill: ['db'] }, machine: 'linux' };
 const restart = { after: '1s', only: 'start' } as const;
@@ -44,15 +44,14 @@ const typed = () =>
     simulate({ ...shared, compose: './compose.yaml', programs: { api: { restart } } }),
   ] as const;
 
-const released = () =>
+const untyped = () =>
   [
     simulate({
       programs: { db: postgres() },
-      strict: true,
-      finally: ({ db }) => expectTypeOf(db).toEqualTypeOf<FinalTools['db']>(),
+      finally: ({ db }) => expectTypeOf<keyof typeof db>().toEqualTypeOf<'query'>(),
     }),
     simulate({ programs: JSON.parse('{}') }),
-    simulate({ programs: { app: JSON.parse('{}') } }),
+    simulate({ programs: { app: JSON.parse('{}') }, strict: '0.14.0' }),
   ] as const;
 
 const mistakes = () => [
@@ -66,11 +65,11 @@ const mistakes = () => [
   { faults: ['eror-reply'] } satisfies Partial<SimulateOptions>,
 ];
 
-test('program adds only a type, and older tests keep theirs', () => {
+test('program adds only a type', () => {
   expect(worker).toEqual({ run: './worker.ts', count: 3 });
   type Three<Result> = readonly [Promise<Result>, Promise<Result>, Promise<Result>];
   expectTypeOf(typed).returns.toEqualTypeOf<Three<Passed>>();
-  expectTypeOf(released).returns.toEqualTypeOf<Three<Simulated>>();
+  expectTypeOf(untyped).returns.toEqualTypeOf<Three<Simulated>>();
   expectTypeOf(mistakes).toBeFunction();
   expectTypeOf(shared.faults).toExtend<SimulateOptions['faults']>();
   expectTypeOf<'no-request-hit'>().toExtend<NonNullable<Passed['warnings']>[number]['code']>();

@@ -25,7 +25,6 @@ import { pageOf } from './page.ts';
 import { jsonOf, textOf, type Checked } from './report.ts';
 import { attempts, ExitCode, UsageError, writeWhole, type Session } from '../terminal/index.ts';
 import { type NamedHistory, formatNames, readHistories } from './read-histories.ts';
-import { parseStrict } from '../input/index.ts';
 
 const transactionModels: readonly string[] = ['list-append', 'rw-register'];
 const modelNames = [...Object.keys(models), ...transactionModels, ...Object.keys(otherNames)];
@@ -39,7 +38,6 @@ export function checkCommand(
   const { io } = session;
   expectKnown('--format', flags.format, formatNames);
   expectKnown('--model', flags.model, modelNames);
-  parseStrict(flags.strict);
   if (flags.html !== undefined && files.length > 1) {
     throw new UsageError('--html supports only one history: name a single file');
   }
@@ -141,7 +139,7 @@ function hasLostRegister(
 }
 
 function withGap(checked: Checked, gap: Reason, { strict }: CheckFlags): Checked {
-  if (!isGap(gap, parseStrict(strict))) return { ...checked, warnings: [gap] };
+  if (!(strict && isGap(gap))) return { ...checked, warnings: [gap] };
   return { ...checked, result: { ...checked.result, verdict: 'unknown', exhausted: gap.message } };
 }
 

@@ -6,7 +6,7 @@ export interface CheckFlags extends GlobalOptions {
   readonly consistency?: string;
   readonly format?: string;
   readonly initial?: string;
-  readonly strict?: string | boolean;
+  readonly strict?: boolean;
   readonly json?: boolean;
   /** The path of the HTML report. */
   readonly html?: string;

@@ -1,5 +1,4 @@
 /** What `init --campaign` writes for GitHub Actions. */
-import { CURRENT_RELEASE } from '../../reasons/index.ts';
 
 export const nightlyWorkflow = (install: string, scenarios: readonly string[]) => `name: campaign
 on:
@@ -28,7 +27,7 @@ jobs:
       # Add each new scenario to this command.
       - run: >-
           npx --no schism campaign start ${scenarios.join(' ')} --time 1h
-          --strict=${CURRENT_RELEASE}
+          --strict
           --out out/report.html --junit out/junit.xml
       - uses: actions/cache/save@v6
         if: always()

@@ -1,6 +1,5 @@
 /** What `init --class` writes: a whole Raft and a bare election, each with a property. */
 import { readFileSync } from 'node:fs';
-import { CURRENT_RELEASE } from '../../reasons/index.ts';
 import { packageRoot } from '../../support/package/index.ts';
 import { compilerText } from './texts.ts';
 
@@ -22,7 +21,7 @@ test.each([3, 5])('Raft is safe and live on %i nodes', { timeout: 600_000 }, asy
     total_outages: true,
     extra_faults: ['cut-broadcast'],
   });
-  const anyRun = schedules(cluster, { strict: '${CURRENT_RELEASE}' });
+  const anyRun = schedules(cluster, { strict: true });
   const property = fc.asyncProperty(anyRun, async (run) => run.holds());
   await fc.assert(property, { seed: 1, numRuns: 200, plugins: [plugin()] });
 });
@@ -45,7 +44,7 @@ const cluster = subject({
 });
 
 test('no term has two leaders', { timeout: 600_000 }, async () => {
-  const anyRun = schedules(cluster, { strict: '${CURRENT_RELEASE}' });
+  const anyRun = schedules(cluster, { strict: true });
   const property = fc.asyncProperty(anyRun, async (run) => run.holds());
   await fc.assert(property, { seed: 1, numRuns: 200, plugins: [plugin()] });
 });

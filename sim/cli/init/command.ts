@@ -15,7 +15,6 @@ import { courseFiles, languages } from './raft-course.ts';
 import { compilerText, ownScenarioText, scenarioText, testText, workflowText } from './texts.ts';
 import { vitestSetup } from './vitest-config.ts';
 import { schemaText } from '../schema/command.ts';
-import { CURRENT_RELEASE } from '../../reasons/index.ts';
 
 interface Starter {
   readonly files: Readonly<Record<string, string>>;
@@ -177,7 +176,7 @@ function ownProtocol(schema: string): Readonly<Record<string, string>> {
     'lock.ts': example('lock.ts'),
     'lock.test.ts': example('lock.test.ts')
       .replace('./test/examples/', './')
-      .replace('{ nodes: 3 } }', `{ nodes: 3 }, strict: '${CURRENT_RELEASE}' }`)
+      .replace('{ nodes: 3 } }', '{ nodes: 3 }, strict: true }')
       .replaceAll(/^\}\);/gm, `}, ${TIMEOUT});`),
     'tsconfig.json': compilerText,
     [ownScenario]: ownScenarioText(schema),

@@ -1,5 +1,4 @@
 /** The example of `init --database`: a small database, its adapter and its scenario. */
-import { CURRENT_RELEASE } from '../../reasons/index.ts';
 
 export const DATABASE_SCENARIO = 'database/cluster.yaml';
 
@@ -21,7 +20,7 @@ workload: { kind: register, adapter: ./adapter.ts }
 faults: [partition, kill, crash, pause, break, delay, clock, error-reply]
 duration: 10s
 recovery_time: 30s
-strict: '${CURRENT_RELEASE}'
+strict: true
 `;
 
 const adapter = `import type { RegisterAdapter } from 'schism';

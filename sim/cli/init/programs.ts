@@ -1,5 +1,4 @@
 /** The example of `init --programs`: a shop whose retries charge a customer twice. */
-import { CURRENT_RELEASE } from '../../reasons/index.ts';
 import {
   importPath,
   testFileText,
@@ -69,7 +68,7 @@ export function programsExample(runner: TestRunner): Readonly<Record<string, str
           '  machine: { new_pids: true },',
           "  recoveryTime: '30s',",
           '  runs: 100,',
-          `  strict: '${CURRENT_RELEASE}',`,
+          '  strict: true,',
           "  regressions: './regressions/shop',",
           '  always: {',
           "    'each order is charged once': ({ payments }) =>",

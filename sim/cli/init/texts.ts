@@ -1,7 +1,6 @@
 /** What `init` writes: a scenario, its test and a workflow, each explained in its comments. */
 import { basename } from 'node:path';
 import { testFileText, type TestRunner } from '../../support/test-runner/index.ts';
-import { CURRENT_RELEASE } from '../../reasons/index.ts';
 
 /** Points editors to the schema; the path is relative to the scenario. */
 const schemaLine = (schema: string) => `# yaml-language-server: $schema=${schema}`;
@@ -23,7 +22,7 @@ faults:
 # Every invariant of Raft is checked after every event.
 expect: holds
 # A gap that this release knows, such as an untested check, makes the result inconclusive.
-strict: '${CURRENT_RELEASE}'
+strict: true
 
 # To see a failure, uncomment the last line: followers then accept entries
 # without checking that their log matches the leader's.
@@ -43,7 +42,7 @@ export const testText = (runner: TestRunner, scenario: string): string =>
         body: [
           `search('${scenario}', {`,
           '  runs: 500,',
-          `  strict: '${CURRENT_RELEASE}',`,
+          '  strict: true,',
           `  regressions: './regressions/${basename(scenario, '.yaml')}',`,
           '})',
         ],
@@ -66,7 +65,7 @@ jobs:
         with: { node-version: 22 }
       # package.json says where schism comes from: a repository, or a file that is committed.
       - run: ${install}
-      - run: npx --no schism run --strict=${CURRENT_RELEASE} ${scenarios.join(' ')}
+      - run: npx --no schism run --strict ${scenarios.join(' ')}
       - run: ${test}
       - uses: actions/upload-artifact@v7
         if: failure()
@@ -77,7 +76,7 @@ jobs:
           scenarios: |
             ${scenarios.join('\n            ')}
           runs: 2000
-          strict: '${CURRENT_RELEASE}'
+          strict: true
           # For a comment on pull requests, remove the next line and permit pull-requests: write.
           token: ''
 `;
@@ -89,7 +88,7 @@ cluster_config: { nodes: 3 }
 network_assumptions: { latency_ms: 10, loss: 0.1 }
 duration: 5s
 expect: holds
-strict: '${CURRENT_RELEASE}'
+strict: true
 `;
 
 /** For editors: tests import modules with their extension, as Node requires. */

@@ -13,5 +13,4 @@ export { authorizeCode, readTraceBytes, readTraceFile, unusableTrace } from './t
 export { optionsOf } from './options.ts';
 export { onDisk } from './on-disk.ts';
 export { parseBounds } from './bounds.ts';
-export { parseStrict } from './strict.ts';
 export { nearestTraces } from './nearest-traces.ts';

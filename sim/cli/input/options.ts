@@ -7,7 +7,6 @@ import { machineNamed } from './machine.ts';
 import { milliseconds, MOST_RUNS, wholeNumber } from './numbers.ts';
 import { boundNames, largestBound } from '../../scenario/index.ts';
 import { parseBounds } from './bounds.ts';
-import { parseStrict } from './strict.ts';
 
 /**
  * Appends each mistake to `problems`, and leaves that option out. `otherStrategies` are names that
@@ -35,7 +34,7 @@ export function optionsOf(
     bounds: read(flags.bounds, (text) => parseBounds(text, boundNames, largestBound)),
     skip: flags.skip && [...flags.skip],
     bin: flags.bin && [...flags.bin],
-    strict: attempt(() => parseStrict(flags.strict)) ?? undefined,
+    strict: flags.strict,
     requireAllRuns: flags.requireAllRuns,
     regressions: flags.regressions,
     out: flags.out,

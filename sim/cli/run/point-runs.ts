@@ -33,7 +33,7 @@ import type {
   Verdict,
   ViolationSummary,
 } from '../../pipeline/index.ts';
-import { described, isStrict } from '../../reasons/index.ts';
+import { described } from '../../reasons/index.ts';
 import { storyFor } from '../../report/index.ts';
 import { count, some } from '../../report/story/index.ts';
 import { nodeKindOf, setting, type Expectation } from '../../scenario/index.ts';
@@ -202,8 +202,7 @@ export class PointRuns {
     }
     if (done < runs && !isInterrupted && !this.hasGivenUp) {
       const message = `there was time for only ${done} of ${count(runs, 'run')}; raise --time`;
-      const gaps =
-        options.requireAllRuns === true || isStrict(open.scenario.strict) ? reasons : warnings;
+      const gaps = options.requireAllRuns === true || open.scenario.strict ? reasons : warnings;
       gaps.push(described('search-cut', message, { runs: done, wanted: runs }));
     }
     return verdictOf({

@@ -86,7 +86,7 @@ function modelCheckVerdict(result: ExhaustResult, isInterrupted: boolean): Verdi
   const { scenario } = plan.subject;
   const doubts = doubtsOf(result);
   // Beside these and `ofChecks`, no warning of an exhaustive search is a gap.
-  const gaps = doubts.filter((one) => isGap(one, scenario.strict));
+  const gaps = scenario.strict ? doubts.filter(isGap) : [];
   const ofRules = doubts.filter((one) => !gaps.includes(one));
   if (violated !== null) {
     const { expectation } = plan.subject.prepare(plan.seed);
@@ -126,7 +126,7 @@ function modelCheckVerdict(result: ExhaustResult, isInterrupted: boolean): Verdi
   const ofChecks = [...forgotten, ...unlisted];
   const warnings = [
     ...ofRules,
-    ...ofChecks.filter((one) => !isGap(one, scenario.strict)),
+    ...ofChecks.filter((one) => !(scenario.strict && isGap(one))),
     ...initialWarnings(scenario),
     ...unusedKeyWarnings(scenario),
     ...unmetNeeds(scenario),
@@ -140,7 +140,7 @@ function modelCheckVerdict(result: ExhaustResult, isInterrupted: boolean): Verdi
       ...goals.map((one) => withKinds(one, scenario, plan.subject.catalogue)),
       ...reasons,
       ...gaps,
-      ...ofChecks.filter((one) => isGap(one, scenario.strict)),
+      ...ofChecks.filter((one) => scenario.strict && isGap(one)),
     ],
     warnings,
     isInterrupted,

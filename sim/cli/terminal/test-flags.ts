@@ -13,7 +13,7 @@ export interface TestFlags {
   readonly machine?: string | undefined;
   readonly skip?: readonly string[] | undefined;
   readonly bin?: readonly string[] | undefined;
-  readonly strict?: string | boolean | undefined;
+  readonly strict?: boolean | undefined;
   readonly requireAllRuns?: boolean | undefined;
   readonly maxFailures?: string | undefined;
   readonly shrinkAttempts?: string | undefined;
@@ -50,8 +50,8 @@ const FLAGS: Record<keyof TestFlags, readonly [syntax: string, help: string]> = 
   skip: ['--skip <invariant>', 'do not check this invariant; may be repeated'],
   bin: ['--bin <path>', 'another build of an executable; with several, program=path'],
   strict: [
-    '--strict [release]',
-    'be inconclusive with a gap of that release (default: 0.8.0); includes --require-all-runs',
+    '--strict',
+    'be inconclusive with a gap, such as a check without evidence; includes --require-all-runs',
   ],
   requireAllRuns: ['--require-all-runs', 'be inconclusive if --time ends the search early'],
   maxFailures: ['--max-failures <number>', 'look for up to this many distinct failures'],
@@ -70,6 +70,5 @@ const FLAGS: Record<keyof TestFlags, readonly [syntax: string, help: string]> = 
 /** For `Command.addOption`. A command passes `help` to state its own default. */
 export function testFlag(name: keyof TestFlags, help = FLAGS[name][1]): Option {
   const option = new Option(FLAGS[name][0], help);
-  if (name === 'strict') return option.argParser((text) => text === 'true' || text);
   return name === 'skip' || name === 'bin' ? option.argParser(collect) : option;
 }

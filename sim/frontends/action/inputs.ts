@@ -37,7 +37,7 @@ const VALUES = [
   'max-failures',
   'shrink-attempts',
 ];
-const SWITCHES = { strict: 'true or false, or a release', 'require-all-runs': 'true or false' };
+const SWITCHES = ['strict', 'require-all-runs'];
 
 export function readInputs(env: Environment): Inputs {
   const input = (name: string): string =>
@@ -53,11 +53,11 @@ export function readInputs(env: Environment): Inputs {
   }
 
   const flags = VALUES.flatMap((name) => linesOf(input(name)).map((line) => `--${name}=${line}`));
-  for (const [name, allowed] of Object.entries(SWITCHES)) {
+  for (const name of SWITCHES) {
     const value = input(name).toLowerCase() || 'false';
     if (value === 'true') flags.push(`--${name}`);
     else if (name === 'strict' && /^\d/.test(value)) flags.push(`--strict=${value}`);
-    else if (value !== 'false') problems.push(`the input "${name}" must be ${allowed}`);
+    else if (value !== 'false') problems.push(`the input "${name}" must be true or false`);
   }
 
   const name = (input('name') || 'schism').replaceAll(/[^\p{L}\p{N}_]+/gu, '-');

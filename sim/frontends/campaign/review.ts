@@ -25,7 +25,7 @@ import {
   writeUpPaths,
   type ArtifactPaths,
 } from '../../report/index.ts';
-import { described, type Reason, isStrict } from '../../reasons/index.ts';
+import { described, type Reason } from '../../reasons/index.ts';
 import { count } from '../../report/story/index.ts';
 import { knownEntriesOf, mayBeEntryFor } from '../../scenario/index.ts';
 import { isSameRun, readTrace } from '../../trace/index.ts';
@@ -152,7 +152,7 @@ export class Review {
       ...ofScenarios,
     ];
     if (this.summary.lacksRuns) {
-      const hasStrict = manifest.targets.some(({ scenario }) => isStrict(scenario?.strict));
+      const hasStrict = manifest.targets.some(({ scenario }) => scenario?.strict);
       const gaps = hasStrict || manifest.requireAllRuns === true ? reasons : warnings;
       gaps.push(described('search-cut', CUT, { runs: this.summary.total.runs }));
     }

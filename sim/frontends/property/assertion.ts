@@ -3,7 +3,6 @@ import type * as fc from 'fast-check';
 import { Evidence, type Source } from './evidence.ts';
 import { logValue } from './value-log.ts';
 import { reportIgnoredOption } from './versions.ts';
-import type { Strict } from '../../reasons/index.ts';
 
 /** An arbitrary gets nothing from its property but a random generator, so that is the key. */
 const assertions = new WeakMap<fc.Random, Assertion>();
@@ -17,7 +16,7 @@ interface Share {
 
 /** The evidence of one call of `fc.assert` that has the plugin. */
 export class Assertion {
-  strict: Strict = false;
+  strict = false;
   private readonly shares = new Map<Source, Share>();
   private values = 0;
 

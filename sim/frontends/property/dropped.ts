@@ -2,7 +2,7 @@
  * Notices a predicate that drops violations, such as `(run) => { run.holds(); }`. fast-check hides
  * what a predicate returns, so this goes by what the predicate has read of each value.
  */
-import { isGap, reason, type Reason, type Strict } from '../../reasons/index.ts';
+import { reason, type Reason } from '../../reasons/index.ts';
 
 /** What a predicate has done with one value. */
 export interface Use {
@@ -23,7 +23,7 @@ interface Dropped {
 }
 
 /** `passed` is the number of values for which the predicate has passed. */
-export function droppedIn(uses: readonly Use[], passed: number, strict?: Strict): Dropped {
+export function droppedIn(uses: readonly Use[], passed: number, strict: boolean): Dropped {
   const unjudged = uses.filter((use) => !use.hasReadViolation);
   // `fc.pre` or `filter` may have discarded just the values with a violation.
   const discarded = Math.max(0, uses.length - passed);
@@ -36,7 +36,7 @@ export function droppedIn(uses: readonly Use[], passed: number, strict?: Strict)
   if (ignored.length > discarded && refuted.length >= passed) {
     const gap = reason('holds-always-false', { invariants: [...new Set(refuted)] });
     // Otherwise the line of the pass says so.
-    return { gaps: isGap(gap, strict) ? [gap] : [], isAlwaysFalse: true };
+    return { gaps: strict ? [gap] : [], isAlwaysFalse: true };
   }
   const cut = unjudged.flatMap((use) => (use.refuted ? [] : (use.cutBy ?? [])));
   const gaps = [...gapOf('violation-dropped', ignored), ...gapOf('history-cut-short', cut)];

@@ -2,7 +2,7 @@
 import { warningIdsIn, type World } from '../../engine/index.ts';
 import { tallyRun, type Tally } from '../../evidence/index.ts';
 import { perSubject, type Subject } from '../../load/run/index.ts';
-import { messagesOf, type Reason, type Strict } from '../../reasons/index.ts';
+import { messagesOf, type Reason } from '../../reasons/index.ts';
 import { EARLY_RUNS, verdictOf, withOptions } from '../../pipeline/index.ts';
 import type { EarlyRun, Recording, Verdict } from '../../pipeline/index.ts';
 import { maskSecrets } from '../../support/io/index.ts';
@@ -23,7 +23,7 @@ interface RepeatableRun {
   record(changed: Subject): Recording | null;
 }
 
-const strictVariants = perSubject(() => new Map<Strict, Subject>());
+const strictVariant = perSubject((subject: Subject) => withOptions(subject, { strict: true }));
 
 /** The evidence of consecutive values of one arbitrary. */
 export class Evidence {
@@ -43,21 +43,17 @@ export class Evidence {
   readonly earlyRuns: (EarlyRun & { readonly subject: Subject })[] = [];
   /** Called with each run that is added. */
   onRun: ((world: World) => void) | undefined;
-  /** How strict the plugin makes the test, whatever the arbitrary's options are. */
-  private readonly strict: Strict;
+  /** The plugin makes the test strict, whatever the arbitrary's options are. */
+  private readonly strict: boolean;
 
-  constructor(source: Source, strict: Strict = false) {
+  constructor(source: Source, strict = false) {
     this.source = source;
     this.strict = strict;
   }
 
   /** A strict scenario has more gaps, such as the liveness of a built-in protocol. */
   asJudged(subject: Subject): Subject {
-    const { strict } = this;
-    if (strict === false) return subject;
-    const variant = strictVariants(subject).get(strict) ?? withOptions(subject, { strict });
-    strictVariants(subject).set(strict, variant);
-    return variant;
+    return this.strict ? strictVariant(subject) : subject;
   }
 
   addRun(run: RepeatableRun, world: World): void {

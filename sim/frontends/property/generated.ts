@@ -5,7 +5,7 @@ import type { Violation, World } from '../../engine/index.ts';
 import type { ClientHistory } from '../../history/index.ts';
 import { catalogue } from '../../load/registry/index.ts';
 import { openScenario } from '../../load/run/index.ts';
-import type { ProtocolModule, Subject, AnyInput } from '../../load/run/index.ts';
+import type { ProtocolModule, Subject, SubjectInput } from '../../load/run/index.ts';
 import { formatProblems } from '../../scenario/index.ts';
 import { runScenario, type ScenarioRun } from '../../trace/index.ts';
 import { recordWholeRun, type Recording } from '../../pipeline/index.ts';
@@ -19,7 +19,7 @@ export class GeneratedScenario {
   private done: ScenarioRun | null = null;
 
   /** `input` is an object or YAML text, as for `subject()`. */
-  constructor(input: AnyInput | Subject | string, seed: string, module?: ProtocolModule) {
+  constructor(input: SubjectInput | Subject | string, seed: string, module?: ProtocolModule) {
     this.subject = typeof input === 'object' && 'prepare' in input ? input : subject(input, module);
     this.seed = seed;
     createRunContext<GeneratedScenario>(this, (change) => {

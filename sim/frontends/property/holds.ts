@@ -183,7 +183,7 @@ const checkedIn = perSubject((subject): string[] => {
 /** Warns that the invariant is not checked or, with `strict`, throws. */
 function reportUnchecked(test: Subject, invariant: string, evidence?: Evidence): void {
   const gap = notChecked(test, invariant);
-  if (isGap(gap, test.scenario.strict)) throw new InconclusiveError([gap]);
+  if (test.scenario.strict && isGap(gap)) throw new InconclusiveError([gap]);
   if (evidence === undefined) warnOnce(test, gap);
   else evidence.addGap(gap);
 }

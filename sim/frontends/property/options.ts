@@ -13,7 +13,7 @@ export interface PropertyOptions {
   /** Each replaces the same one of the scenario's `bounds`: `{ crashes: 1, restarts: 0 }`. */
   readonly bounds?: StatedBounds;
   /** Replaces the scenario's `strict`: the plugin throws if the runs left a check untested. */
-  readonly strict?: boolean;
+  readonly strict?: boolean | string;
   /** The plugin throws if a time limit of fast-check interrupts the property. */
   readonly requireAllRuns?: boolean;
   /**

@@ -7,13 +7,12 @@ import type { Evidence } from './evidence.ts';
 import { readOptions } from './options.ts';
 import { reportGaps } from './verdict.ts';
 import { notePlugin } from './versions.ts';
-import { stricterOf, isStrict, type WithRelease } from '../../reasons/index.ts';
 
 export interface PluginOptions {
   /** The folder for the files of a failure or a warning. Default `out`. */
   readonly out?: string;
   /** A property whose runs have left any check untested is inconclusive. */
-  readonly strict?: boolean;
+  readonly strict?: boolean | string;
   /** A property that a time limit of fast-check interrupts is inconclusive. */
   readonly requireAllRuns?: boolean;
 }
@@ -37,9 +36,9 @@ export const evidenceOfPlugin = new WeakMap<object, Evidence[][]>();
  * with its story. When it passes, it warns of what the runs have not tested, or throws if the
  * test is `strict`. In an asynchronous property, it lets the test runner work after each value.
  */
-export function plugin(options: WithRelease<PluginOptions> = {}): <T>() => PluginInstance<T> {
+export function plugin(options: PluginOptions = {}): <T>() => PluginInstance<T> {
   const read = readOptions('plugin', options, ['out', 'strict', 'requireAllRuns']);
-  notePlugin(isStrict(read.strict) || read.requireAllRuns === true);
+  notePlugin(read.strict === true || read.requireAllRuns === true);
   return <T>() => {
     let assertion = new Assertion();
     // fast-check waits for the plugins of an asynchronous property only.
@@ -55,7 +54,7 @@ export function plugin(options: WithRelease<PluginOptions> = {}): <T>() => Plugi
     const instance: PluginInstance<T> = {
       decorateGenerate: (generate) => (random, runId) => {
         assertion = assertion.beginValue(random);
-        assertion.strict = stricterOf(assertion.strict, read.strict);
+        assertion.strict ||= read.strict === true;
         return generate(random, runId);
       },
       onAllRunsComplete(details): unknown {

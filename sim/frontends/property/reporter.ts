@@ -2,11 +2,10 @@
 import * as fc from 'fast-check';
 import { throwCounterexample } from './counterexample.ts';
 import { readOptions } from './options.ts';
-import { evidenceOfPlugin } from './plugin.ts';
+import { evidenceOfPlugin, type PluginOptions } from './plugin.ts';
 import { takeEvidence } from './value-log.ts';
 import { reportGaps, type VerdictOptions } from './verdict.ts';
 import { noteReporter } from './versions.ts';
-import { isStrict, type WithRelease } from '../../reasons/index.ts';
 
 /**
  * Like `plugin`, for fast-check before 4.10: `fc.assert(property, { reporter })`. Version 5 ignores
@@ -23,10 +22,10 @@ export function reporter<T>(details: fc.RunDetails<T>): void {
  */
 export function reportingTo(
   folder: string,
-  options: WithRelease<{ readonly requireAllRuns?: boolean }> = {},
+  options: Omit<PluginOptions, 'out'> = {},
 ): <T>(details: fc.RunDetails<T>) => void {
   const read = readOptions('reportingTo', options, ['requireAllRuns', 'strict']);
-  noteReporter(isStrict(read.strict) || read.requireAllRuns === true);
+  noteReporter(read.strict === true || read.requireAllRuns === true);
   return (details) => report(details, folder, read);
 }
 

@@ -28,16 +28,10 @@ import { PROPERTY_OPTIONS, readOptions, warnOfUnknown, type PropertyOptions } fr
 import { inheritOrigin, noteGenerated } from './origin.ts';
 import { KeptFailures } from './regressions.ts';
 import { withOptions, withTimeline, type Failure, type TestOptions } from '../../pipeline/index.ts';
-import {
-  type ProtocolModule,
-  type Subject,
-  type AnyInput,
-  type SubjectInput,
-} from '../../load/run/index.ts';
+import { type ProtocolModule, type Subject, type SubjectInput } from '../../load/run/index.ts';
 import { isClassFile } from '../../load/registry/index.ts';
 import { limitsOf, noteRunningTest } from './shrink-limits.ts';
 import { subject } from './subject.ts';
-import type { WithRelease } from '../../reasons/index.ts';
 
 export interface ScenariosOptions extends PropertyOptions {
   /** The fields shared by all generated scenarios: protocol, options, mutants and expectations. */
@@ -56,10 +50,6 @@ export interface ScenariosOptions extends PropertyOptions {
   readonly peaceMs?: number;
 }
 
-type Options = WithRelease<Omit<ScenariosOptions, 'base'>> & {
-  readonly base: ScenariosOptions['base'] | WithRelease<ScenariosOptions['base']>;
-};
-
 interface Draft {
   readonly nodes: number;
   readonly faults: readonly FaultDraft[];
@@ -72,7 +62,7 @@ interface Draft {
  * Generates scenarios. Shrinks by removing faults, then clients, then nodes, then by shortening
  * times.
  */
-export function scenarios(options: Options): fc.Arbitrary<GeneratedScenario> {
+export function scenarios(options: ScenariosOptions): fc.Arbitrary<GeneratedScenario> {
   const shared = readOptions('scenarios', options, PROPERTY_OPTIONS, OWN_OPTIONS);
   warnOfUnknown('`clients` of scenarios', options.clients ?? {}, CLIENT_OPTIONS);
   warnOfUnknown('`faults` of scenarios', options.faults ?? {}, FAULT_OPTIONS);
@@ -85,11 +75,11 @@ class ScenarioArbitrary extends Drafted<Draft, GeneratedScenario> {
   private readonly source: Source;
   private readonly kept: KeptFailures<GeneratedScenario> | null = null;
 
-  constructor(options: Options, shared: TestOptions) {
+  constructor(options: ScenariosOptions, shared: TestOptions) {
     const { base, module, nodes: [least, most] = [3, 5], faults = {} } = options;
     const { fewest, ...clients } = clientsFor(options, least);
     const isClass = isClassFile(base.protocol ?? '');
-    const open = (input: AnyInput): Subject => withOptions(subject(input, module), shared);
+    const open = (input: SubjectInput): Subject => withOptions(subject(input, module), shared);
     super({
       draw: (mrng) => ({
         nodes: mrng.nextInt(least, most),
@@ -157,7 +147,7 @@ class ScenarioArbitrary extends Drafted<Draft, GeneratedScenario> {
 
 /** By default, a class gets only `get` and `put`, and no clients unless it has `submit`. */
 function clientsFor(
-  { base, module, clients }: Options,
+  { base, module, clients }: ScenariosOptions,
   nodes: number,
 ): ClientOperationsOptions & { readonly fewest: number } {
   if (!isClassFile(base.protocol ?? '')) return { ...clients, fewest: 0 };
@@ -205,7 +195,7 @@ function* simpler(draft: Draft, least: number, fewestClients: number): Generator
   for (const latencyMs of smaller(draft.latencyMs, 1)) yield { ...draft, latencyMs };
 }
 
-function inputOf(draft: Draft, options: Options): AnyInput {
+function inputOf(draft: Draft, options: ScenariosOptions): SubjectInput {
   const { base, faultFreeMs = options.peaceMs ?? 10_000 } = options;
   const { nodes, faults, operations, latencyMs, seed } = draft;
   const { clients, limit } = operations;

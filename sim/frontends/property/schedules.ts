@@ -19,7 +19,6 @@ import { Schedule, scheduleOf } from './schedule.ts';
 import { candidatesOf, type Context } from './candidates.ts';
 import { noteRunningTest, ShrinkLimits } from './shrink-limits.ts';
 import { SeededRuns } from './seeded-runs.ts';
-import type { WithRelease } from '../../reasons/index.ts';
 
 export interface SchedulesOptions extends PropertyOptions {
   /** The name of one search strategy. Default: the portfolio of `schism search`. */
@@ -43,10 +42,7 @@ const SHARED_OPTIONS = [...PROPERTY_OPTIONS, 'strategy', 'faults', 'machine'] as
 const OWN_OPTIONS = ['portfolio', 'scope', 'batch'];
 
 /** Random schedules of a subject. */
-export function schedules(
-  subject: Subject,
-  options: WithRelease<SchedulesOptions> = {},
-): ScheduleArbitrary {
+export function schedules(subject: Subject, options: SchedulesOptions = {}): ScheduleArbitrary {
   return new ScheduleArbitrary(subject, options);
 }
 
@@ -58,7 +54,7 @@ export class ScheduleArbitrary extends fc.Arbitrary<Schedule> {
   private readonly hasOwnScope: boolean;
   private readonly kept: KeptFailures<Schedule> | null = null;
 
-  constructor(subject: Subject, options: WithRelease<SchedulesOptions>) {
+  constructor(subject: Subject, options: SchedulesOptions) {
     super();
     const shared = readOptions('schedules', options, SHARED_OPTIONS, OWN_OPTIONS);
     const test = withOptions(subject, shared);

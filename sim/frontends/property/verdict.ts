@@ -9,18 +9,7 @@ import {
   missingFieldReason,
   type Tally,
 } from '../../evidence/index.ts';
-import {
-  described,
-  messagesOf,
-  reason,
-  type Reason,
-  RELEASES,
-  rowOf,
-  isGap,
-  stricterOf,
-  strictWith,
-  isStrict,
-} from '../../reasons/index.ts';
+import { described, messagesOf, reason, type Reason, isGap } from '../../reasons/index.ts';
 import { saveWarning, stoppingAt, verdictOf, withWarningRuns } from '../../pipeline/index.ts';
 import { doubtAboutPass } from '../../pipeline/index.ts';
 import type { TestOptions, WarningRun } from '../../pipeline/index.ts';
@@ -48,19 +37,18 @@ export function reportGaps<T>(
   const all: Tally = {};
   const notes = new Set<string>();
   let remark = '';
-  let requireAllRuns = options.requireAllRuns === true || isStrict(options.strict);
+  let requireAllRuns = options.requireAllRuns === true || options.strict === true;
   for (const group of groups) {
     const first = group[0] as Evidence;
     const { source } = first;
     const { scenario } = first.asJudged(source.subject);
-    const strict = strictWith(options.strict, scenario.strict);
-    requireAllRuns ||= isStrict(strict) || source.requireAllRuns;
+    const strict = options.strict ?? scenario.strict ?? false;
+    requireAllRuns ||= strict || source.requireAllRuns;
     const tally: Tally = {};
     for (const evidence of group) addTally(tally, evidence.tally);
     if (tally.runs === undefined) {
       // A predicate may use a generated scenario without running it, so this never warns.
-      const gap = reason('values-not-run', {});
-      if (isGap(gap, strict)) reasons.push(gap);
+      if (strict) reasons.push(reason('values-not-run', {}));
       continue;
     }
     addTally(all, tally);
@@ -70,7 +58,7 @@ export function reportGaps<T>(
     if (doubt !== null) addFact(tally, runFact('unconfirmed', doubt));
     const uses = group.flatMap((evidence) => evidence.uses);
     const dropped = droppedIn(uses, details.numRuns, strict);
-    for (const gap of dropped.gaps) (isGap(gap, strict) ? reasons : warnings).push(gap);
+    (strict ? reasons : warnings).push(...dropped.gaps);
     if (dropped.isAlwaysFalse) remark = ALWAYS_FALSE;
     // Unless `shows` is a question, it describes a run that a property does not make.
     const runs = { scenario: scenario.seeksShows ? scenario : { ...scenario, shows: [] }, tally };
@@ -82,9 +70,9 @@ export function reportGaps<T>(
     warnings.push(...(verdict.warnings ?? []));
     const isBlind = gaps.some(({ code }) => code === 'known-ends-runs');
     // Otherwise the predicate alone decides whether a property passes.
-    if (isStrict(strict) || isBlind) {
+    if (strict || isBlind) {
       const added = [...new Map(group.flatMap((one) => [...one.gaps])).values()];
-      reasons.push(...gaps, ...added.filter((gap) => isGap(gap, stricterOf(true, strict))));
+      reasons.push(...gaps, ...added.filter(isGap));
     } else warnings.push(...gaps);
   }
   if (details.interrupted) (requireAllRuns ? reasons : warnings).push(timeWasShort(details));
@@ -122,8 +110,6 @@ function saveFirstRun(
   return saveWarning(kept, subject, { place, style: plainStyle() });
 }
 
-const NEWER_RELEASES: readonly unknown[] = RELEASES.slice(RELEASES.indexOf('0.14.0'));
-
 function askedButUntested(
   group: readonly Evidence[],
   tally: Tally,
@@ -131,9 +117,7 @@ function askedButUntested(
 ): Reason[] {
   const untested = new Set(group.flatMap(({ asked }) => [...asked]));
   untested.delete(handlersDoNotThrow.id);
-  // A newer warning must not take the place of this gap, which every strict test has.
-  const older = known.filter(({ code }) => !NEWER_RELEASES.includes(rowOf(code).since));
-  const named = older.flatMap(({ data }) => [data['invariant'], data['invariants']].flat());
+  const named = known.flatMap(({ data }) => [data['invariant'], data['invariants']].flat());
   const judged = judgedIn(tally);
   const open = [...untested].filter((id) => !named.includes(id) && !judged.includes(id));
   const ofFields = open.flatMap((id) => missingFieldReason(id, tally) ?? []);

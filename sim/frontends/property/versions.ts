@@ -6,7 +6,7 @@
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
 import * as fc from 'fast-check';
-import { described, isStrict } from '../../reasons/index.ts';
+import { described } from '../../reasons/index.ts';
 import { InconclusiveError, warnOnce, type Source } from './evidence.ts';
 
 /** What `shrink` returns. Its name and type differ between the versions. */
@@ -53,7 +53,7 @@ export function reportIgnoredOption({ subject, requireAllRuns }: Source, random:
   if (!isVersion5 && !made.isPluginIgnored) return;
   const gap = described('plugin-missing', isVersion5 ? USE_PLUGIN : USE_REPORTER, {});
   const hasStrictOption = isVersion5 ? made.hasStrictReporter : made.hasStrictPlugin;
-  if (isStrict(subject.scenario.strict) || requireAllRuns || hasStrictOption) {
+  if (subject.scenario.strict || requireAllRuns || hasStrictOption) {
     throw new InconclusiveError([gap]);
   }
   warnOnce(subject, gap);

@@ -229,7 +229,7 @@ export interface SimulateOptions<Name extends string = string> {
   /** The test is inconclusive if `time` or its timeout ends the search. Default: it only warns. */
   readonly requireAllRuns?: boolean;
   /** The test is inconclusive if a check had no evidence. It includes `requireAllRuns`. */
-  readonly strict?: boolean;
+  readonly strict?: boolean | string;
   /** Looks for up to this many distinct failures. Default 5. */
   readonly maxFailures?: number;
   /** Finds and shrinks this many violations, and reports the shortest. Default 1. */

@@ -4,7 +4,6 @@ import { callerOf } from './caller.ts';
 import { inMainRealm } from './main-realm.ts';
 import type { SimulateOptions } from './options.ts';
 import type { Searched, SearchOptions } from './searched.ts';
-import type { WithRelease } from '../../reasons/index.ts';
 
 /** Programs read `SearchOptions['machine']` as a name, so only `search` takes a mapping too. */
 type WithAnyMachine = Omit<SearchOptions, 'machine'> & Pick<SimulateOptions, 'machine'>;
@@ -16,7 +15,7 @@ type WithAnyMachine = Omit<SearchOptions, 'machine'> & Pick<SimulateOptions, 'ma
  */
 export async function search(
   scenario: string,
-  options: SearchOptions | WithRelease<SearchOptions> | WithRelease<WithAnyMachine> = {},
+  options: SearchOptions | WithAnyMachine = {},
 ): Promise<Searched> {
   const folder = dirname(callerOf(search) ?? '.');
   const file = relative('.', resolve(folder, scenario));

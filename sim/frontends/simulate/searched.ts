@@ -137,7 +137,7 @@ export interface SearchOptions {
   /** The test is inconclusive if `time` or its timeout ends the search. Default: it only warns. */
   readonly requireAllRuns?: boolean;
   /** The test is inconclusive if a check had no evidence. It includes `requireAllRuns`. */
-  readonly strict?: boolean;
+  readonly strict?: boolean | string;
   /** Ids of invariants that are not checked, in addition to the scenario's `skip`. */
   readonly skip?: readonly string[];
   /** Each replaces the same one of the scenario's `bounds`: `{ crashes: 1, restarts: 0 }`. */

@@ -10,9 +10,8 @@ import type {
   ReplicasWorkload,
   SimulateOptions,
 } from './options.ts';
-import type { Passed, Simulated } from './simulated.ts';
-import type { TypedChecks, TypedNames } from './typed-checks.ts';
-import type { WithRelease } from '../../reasons/index.ts';
+import type { Simulated } from './simulated.ts';
+import type { TypedChecks } from './typed-checks.ts';
 
 /** Programs call the rules of `SimulateOptions`, so only `simulate` takes the further results. */
 type WithKeys<Options, Name extends string> = Omit<Options, keyof KeyedRuleOptions<Name>> &
@@ -41,10 +40,10 @@ type ComposeWithStandIns = Omit<ComposeOptions, 'programs'> & {
   readonly programs?: Readonly<Record<string, StandIn | Partial<GivenProgram>>>;
 };
 
-type ComposeForm = WithMachine<WithKeys<WithRelease<ComposeWithStandIns>, string>>;
+type ComposeForm = WithMachine<WithKeys<ComposeWithStandIns, string>>;
 
 type ProgramsForm<Name extends string> = WithMachine<
-  WithKeys<WithStandIns<WithRelease<SimulateOptions<Name>>, Name>, Name>
+  WithKeys<WithStandIns<SimulateOptions<Name>, Name>, Name>
 >;
 
 type UntypedOptions<Name extends string> = Omit<
@@ -55,16 +54,6 @@ type UntypedOptions<Name extends string> = Omit<
 /** Options that several tests can share. `Name` has the programs that its faults name. */
 export type SharedOptions<Name extends string = never> = Omit<UntypedOptions<Name>, 'consistency'> &
   Pick<SimulateOptions, 'consistency'>;
-
-/**
- * Exact types could refuse a test of 0.9.0 or earlier. So only a test that cannot be that old gets
- * them: one that names a release, or that calls `program`.
- */
-type OnlyIfNew<Programs> = [TypedNames<Programs>] extends [never] ? NamesRelease : unknown;
-
-interface NamesRelease {
-  readonly strict: string;
-}
 
 /** TypeScript does not look for misspelt keys in a value whose type it infers. */
 type WithKnownKeys<Programs> = {
@@ -78,8 +67,7 @@ type WithKnownKeys<Programs> = {
 type TypedForm<Programs> = {
   readonly programs: Programs & NoInfer<WithKnownKeys<Programs>>;
 } & UntypedOptions<NoInfer<keyof Programs & string>> &
-  TypedChecks<NoInfer<Programs>> &
-  OnlyIfNew<Programs>;
+  TypedChecks<NoInfer<Programs>>;
 
 type ForWorkload<Options, Name extends string, Kind> = [Kind] extends ['replicas']
   ? WithReplicas<Options, Name>
@@ -107,11 +95,7 @@ export interface Simulate {
   // oxlint-disable-next-line typescript/no-unnecessary-type-parameters
   <Programs extends Readonly<Record<string, StandIn | GivenProgram>>, Compose extends undefined>(
     options: TypedForm<Programs> & { readonly compose?: Compose },
-  ): Promise<Passed>;
-  (options: (ComposeForm | WithReplicas<ComposeForm, string>) & NamesRelease): Promise<Passed>;
-  <const Name extends string>(
-    options: WithReplicas<ProgramsForm<Name>, Name> & NamesRelease,
-  ): Promise<Passed>;
+  ): Promise<Simulated>;
   (options: WithReplicas<ComposeForm, string>): Promise<Simulated>;
   <const Name extends string>(options: WithReplicas<ProgramsForm<Name>, Name>): Promise<Simulated>;
   (options: ComposeForm): Promise<Simulated>;

@@ -37,7 +37,7 @@ import {
   withFields,
   type Subject,
 } from '../../load/run/index.ts';
-import { messagesOf, type OpenReason, type ReleasedReason, isStrict } from '../../reasons/index.ts';
+import { messagesOf, type OpenReason } from '../../reasons/index.ts';
 import { Draft, hasPhases, hint, withAdapterClients, withClients } from '../../scenario/index.ts';
 import { firstSeedNear } from '../../search/index.ts';
 import { formatDuration } from '../../support/values/index.ts';
@@ -56,18 +56,12 @@ export interface Simulated {
   /** The seed of the first run. */
   readonly seed: number;
   readonly covered: Covered;
-  /**
-   * What the pass does not cover. They are also printed. Absent without any. The type lacks the
-   * codes that are newer than 0.7.0, which `Passed` has.
-   */
-  readonly warnings?: readonly ReleasedReason[];
-}
-
-/** The result of a test that calls `program`, or names a release in `strict`. */
-export interface Passed extends Omit<Simulated, 'warnings'> {
   /** What the pass does not cover. They are also printed. Absent without any. */
   readonly warnings?: readonly OpenReason[];
 }
+
+/** What `simulate` resolves to. */
+export type Passed = Simulated;
 
 /** A few seconds for small programs. */
 const DEFAULT_BUDGET = { runs: Infinity, work: 600_000 };
@@ -123,7 +117,7 @@ export async function simulated(given: unknown, caller: string | null): Promise<
   }
   printPass(coveredText(covered));
   for (const message of messagesOf(verdict.warnings ?? [])) console.warn(`warning: ${message}`);
-  const warnings = (verdict.warnings ?? []) as readonly ReleasedReason[];
+  const { warnings = [] } = verdict;
   return { runs, seed, covered, ...(warnings.length > 0 && { warnings }) };
 }
 
@@ -177,7 +171,7 @@ export async function testPrograms(
   };
   // The test did not ask for the default faults, so an unused one does not make it inconclusive.
   const { allowed_faults: _, ...unasked } = subject.scenario;
-  const needsAllRuns = options.requireAllRuns === true || isStrict(options.strict);
+  const needsAllRuns = options.requireAllRuns === true || options.strict === true;
   const regressions = pathFrom(folder, options.regressions);
   const notes: string[] = [];
   const test: Test = {
@@ -285,7 +279,7 @@ async function scenarioOf(
     ...(options.earlyWarnings.length > 0 && { early_warnings: options.earlyWarnings.map(idOf) }),
     ...(options.skip.length > 0 && { skip: options.skip }),
     ...(options.known.length > 0 && { known: options.known }),
-    ...(isStrict(options.strict) && { strict: options.strict }),
+    ...(options.strict && { strict: true }),
     ...(workload && options.strict === false && { strict: false }),
   };
   const draft = movedDraft(Draft.of(scenario), folder, '.');

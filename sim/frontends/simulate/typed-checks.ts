@@ -46,10 +46,3 @@ export interface TypedChecks<Programs> {
   /** Runs at the end of each run. It gets each stand-in under its name, and fails by throwing. */
   readonly finally?: (stores: Stores<Programs>) => unknown;
 }
-
-/** The names of the programs that come from `program`. A type such as `any` has every key. */
-export type TypedNames<Programs> = {
-  [Name in keyof Programs]-?: [Extract<keyof Programs[Name], '~state'>] extends [never]
-    ? never
-    : Name;
-}[keyof Programs];

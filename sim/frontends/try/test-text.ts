@@ -1,7 +1,6 @@
 /** The source of the test that repeats what `schism try` has run. */
 import { testFileText, type TestRunner } from '../../support/test-runner/index.ts';
 import { fields, indented, quote, WIDTH } from './literals.ts';
-import { CURRENT_RELEASE } from '../../reasons/index.ts';
 
 export interface WrittenTest {
   readonly title: string;
@@ -36,7 +35,7 @@ export function testText(
       const { regressions = `./regressions/${folderNameOf(title)}` } = options;
       const given = [
         '...service',
-        ...fields({ ...options, strict: CURRENT_RELEASE, regressions }, WIDTH - 4),
+        ...fields({ ...options, strict: true, regressions }, WIDTH - 4),
         ...(own ? [own] : []),
       ];
       return {

@@ -6,7 +6,7 @@ import { codeOf, maskSecrets, UsageError, writingProblem } from '../../support/i
 import { foldersOf, unknownHostText } from '../../programs/cluster/index.ts';
 import { stopVerdict, verdictOf, violatedIn, type TestListener } from '../../pipeline/index.ts';
 import type { SavedFailure, TestOptions, Verdict, ViolationSummary } from '../../pipeline/index.ts';
-import { described, reason, rowOf, type Reason, isStrict, isGap } from '../../reasons/index.ts';
+import { described, reason, rowOf, type Reason, isGap } from '../../reasons/index.ts';
 import { SERVICE_CHECKS } from '../../scenario/index.ts';
 import { ClientSource, SimulationError, seedOfFailure, testPrograms } from '../simulate/index.ts';
 import {
@@ -200,7 +200,7 @@ async function work(
       const more = `--time ${Math.ceil((2 * seconds * options.runs) / tested.runs)}s`;
       const done = `there was time for only ${tested.runs} of ${runs} runs`;
       const message = `${title}: ${done}; use ${more}`;
-      const gaps = isStrict(strict) || requireAllRuns === true ? report.reasons : report.warnings;
+      const gaps = strict || requireAllRuns === true ? report.reasons : report.warnings;
       gaps.push(described('search-cut', message, { runs: tested.runs, wanted: runs }));
     }
     const findings = (tested?.failures ?? []).flatMap(
@@ -227,7 +227,7 @@ async function work(
     report.reasons = [cause, ...report.reasons.filter(({ code }) => !rowOf(code).isSymptom)];
   }
   for (const warning of load.warnings) {
-    (isGap(warning, strict) ? report.reasons : report.warnings).push(warning);
+    (strict && isGap(warning) ? report.reasons : report.warnings).push(warning);
   }
   const { outcome } = combined(report, signal);
   if (outcome !== 'passed' && outcome !== 'failed') return;

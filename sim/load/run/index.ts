@@ -4,5 +4,5 @@ export { obstacleWarning } from './obstacles.ts';
 export { findStateful, openRepeatable } from './repeatable.ts';
 export { perSubject, readSubject, subject, subjectOf } from './subject.ts';
 export { changed, draftOf, tryChanged, withDraft, withFields } from './subject.ts';
-export type { AnyInput, ProtocolModule, Subject, SubjectInput } from './subject.ts';
+export type { ProtocolModule, Subject, SubjectInput } from './subject.ts';
 export { mutantTexts, protocolText } from './complete.ts';

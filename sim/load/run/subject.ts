@@ -17,7 +17,6 @@ import type {
 import { isFile } from '../../support/io/index.ts';
 import { completed } from './complete.ts';
 import { followsSchedule, mayNeedEarlierClient } from './schedule-trial.ts';
-import type { WithRelease } from '../../reasons/index.ts';
 
 export interface Subject {
   /** The YAML text as a trace stores it. Module paths are relative to the current folder. */
@@ -41,8 +40,6 @@ export interface Subject {
 /** A scenario with the same keys as a file. The default name is derived from the protocol. */
 export type SubjectInput = ScenarioInput;
 
-export type AnyInput = SubjectInput | WithRelease<SubjectInput>;
-
 /** The form of the specification. Without `protocol`, it gets the one that `advise` chooses. */
 type ContextInput = Partial<ScenarioInput> &
   (
@@ -56,7 +53,7 @@ export type ProtocolModule = Readonly<Record<string, unknown>>;
 
 /** See sim/frontends/property/subject.ts. Throws an Error that lists all problems. */
 export function subject(
-  source: AnyInput | ContextInput | WithRelease<ContextInput> | string,
+  source: SubjectInput | ContextInput | string,
   module?: ProtocolModule,
   loadClass?: LoadClass,
 ): Subject {
@@ -143,7 +140,7 @@ export function tryChanged(base: Subject, edits: readonly Edit[]): Subject | nul
   return read.ok ? read.open : null;
 }
 
-function named({ name, ...rest }: AnyInput | ContextInput | WithRelease<ContextInput>): object {
+function named({ name, ...rest }: SubjectInput | ContextInput): object {
   return { name: name ?? (rest.protocol && `a scenario of ${rest.protocol}`), ...rest };
 }
 

@@ -3,7 +3,6 @@ import { wantsViolation } from '../../evidence/index.ts';
 import { PROGRESS_AFTER_LIES } from '../../faults/index.ts';
 import { catalogue as builtIns } from '../../load/registry/index.ts';
 import { draftOf, type Subject } from '../../load/run/index.ts';
-import { isStrictSince } from '../../reasons/index.ts';
 import { expectationOf, nodeKindOf } from '../../scenario/index.ts';
 import { LINEARIZABLE, LONG_OUTAGE_US, type AboutWorld } from '../../search/index.ts';
 
@@ -36,14 +35,13 @@ export function outlivesSessions({ scenario, catalogue }: Subject): boolean {
 }
 
 /**
- * A class with cryptography in plain JavaScript may be right although such a lie breaks it. A test
- * that was written before 0.13.0 has not known of those lies, so it must not start to fail. One
- * that expects a violation may depend on such a lie.
+ * Whether a violation after such a lie fails the test, or only warns; the lies are the same. A
+ * class with cryptography in plain JavaScript may be right although one breaks it.
  */
 export function trustsBorrowedLies({ scenario }: Subject): boolean {
   const { strict, invariants = [] } = scenario;
   if (wantsViolation(expectationOf(scenario))) return true;
-  return isStrictSince(strict, '0.13.0') || invariants.includes(PROGRESS_AFTER_LIES);
+  return strict === true || invariants.includes(PROGRESS_AFTER_LIES);
 }
 
 export function isLengthStated(subject: Subject): boolean {

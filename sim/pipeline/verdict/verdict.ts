@@ -24,15 +24,7 @@ import {
   withKinds,
   type Tally,
 } from '../../evidence/index.ts';
-import {
-  described,
-  isGap,
-  ofSingleRun,
-  reason,
-  type Reason,
-  type Strict,
-  isStrict,
-} from '../../reasons/index.ts';
+import { described, isGap, ofSingleRun, reason, type Reason } from '../../reasons/index.ts';
 import { doubtsIn } from '../../rules/index.ts';
 import type { Expectation, Prepared, Scenario } from '../../scenario/index.ts';
 import { count, some } from '../../report/story/index.ts';
@@ -86,8 +78,8 @@ interface Evidence {
   readonly reasons?: readonly Reason[];
   /** The warnings that the runs do not show. */
   readonly warnings?: readonly Reason[];
-  /** Which gaps are reasons, and not warnings. Default: `strict` of the runs' scenario. */
-  readonly strict?: Strict | undefined;
+  /** Whether gaps are reasons, and not warnings. Default: `strict` of the runs' scenario. */
+  readonly strict?: boolean | undefined;
   readonly isInterrupted?: boolean;
 }
 
@@ -108,7 +100,7 @@ export function verdictOf(evidence: Evidence): Verdict {
   ofRuns.push(...doubtsIn(tally, failures.length > 0 ? violated : undefined));
   if (hasFinished) reasons.push(...unreachedGoals(evidence));
   for (const missing of isMissing ? [] : notShown(evidence)) {
-    if (hasOwnSeed(evidence) || isGap(missing, strict)) reasons.push(missing);
+    if (hasOwnSeed(evidence) || (strict && isGap(missing))) reasons.push(missing);
     else warnings.push(missing);
   }
   for (const warning of [
@@ -116,7 +108,7 @@ export function verdictOf(evidence: Evidence): Verdict {
     ...refusalWarnings(scenario, tally),
     ...(evidence.warnings ?? []),
   ]) {
-    if (isGap(warning, strict)) reasons.push(warning);
+    if (strict && isGap(warning)) reasons.push(warning);
     else warnings.push(warning);
   }
   const details = { failures, reasons, ...(warnings.length > 0 && { warnings }) };
@@ -206,7 +198,7 @@ export function searchVerdict(target: Target, searched: Searched): Verdict {
   const { cut, limit } = searched;
   const warnings = [...totals.warnings, ...(searched.warnings ?? [])];
   const requireAllRuns =
-    searched.requireAllRuns === true || isStrict(target.subject.scenario.strict);
+    searched.requireAllRuns === true || target.subject.scenario.strict === true;
   const cuts = cut && !isInterrupted ? [cut] : [];
   // A test that names no time must not turn red because its machine is busy.
   const isStated = limit?.kind === 'flag' || limit?.kind === 'option';

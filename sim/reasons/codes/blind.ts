@@ -8,7 +8,6 @@ export const blindRows = {
       'saw only the start of their histories; also ask for run.holds(), or add that to `skip`',
     ],
     isGap: true,
-    since: '0.14.0',
   },
   'holds-always-false': {
     message: [
@@ -16,7 +15,6 @@ export const blindRows = {
       'return the result, as in (run) => run.holds(), or read run.violation if you expect one',
     ],
     isGap: true,
-    since: '0.14.0',
   },
   'message-changed': {
     message: [
@@ -24,12 +22,10 @@ export const blindRows = {
       'of another node; to send copies, set `network_assumptions: { shared_messages: false }`',
     ],
     isGap: true,
-    since: '0.14.0',
   },
   'values-not-run': {
     message: ['the predicate ran none of the generated scenarios; call holds() of each'],
     isGap: true,
-    since: '0.14.0',
   },
   'node-never-replied': {
     message: [
@@ -37,12 +33,10 @@ export const blindRows = {
       'let a node that cannot serve a request forward it, or reply with the error 11',
     ],
     isGap: true,
-    since: '0.14.0',
   },
   'node-fell-silent': {
     message: ['{runs} of the runs had no verdict, because a node stayed silent to the end: {why}'],
     isGap: true,
-    since: '0.14.0',
   },
   'commits-never-listed': {
     message: [
@@ -50,7 +44,6 @@ export const blindRows = {
       'store the offsets of commit_offsets, and list them',
     ],
     isGap: true,
-    since: '0.14.0',
   },
   'request-abandoned': {
     message: [
@@ -58,7 +51,6 @@ export const blindRows = {
       "whether it hangs; remove the client's timeout, or make it longer than the recovery time",
     ],
     isGap: true,
-    since: '0.14.0',
   },
   'operation-left-open': {
     message: [
@@ -66,7 +58,6 @@ export const blindRows = {
       'if the program stops waiting for it, let the function that `operation` calls throw then',
     ],
     isGap: true,
-    since: '0.14.0',
   },
   'named-unchecked': {
     message: [
@@ -74,7 +65,6 @@ export const blindRows = {
       'add the faults or requests that exercise it, or make more runs',
     ],
     isGap: true,
-    since: '0.14.0',
   },
   'expected-violation-unseen': {
     message: [
@@ -82,7 +72,6 @@ export const blindRows = {
       'give each expected violation a scenario of its own, and `skip` the others there',
     ],
     isGap: true,
-    since: '0.14.0',
   },
   'finally-result-ignored': {
     message: [
@@ -90,6 +79,5 @@ export const blindRows = {
       'to fail, throw, or return false, a string, or only `key` and `message` of each violation',
     ],
     isGap: true,
-    since: '0.14.0',
   },
 } as const satisfies Record<string, Row>;

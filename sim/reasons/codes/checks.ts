@@ -10,7 +10,6 @@ export const checkRows = {
         'search reached a limit, use fewer clients or a shorter `duration`',
     ],
     isGap: true,
-    since: '0.14.0',
   },
   'check-cut-short': {
     message: [
@@ -18,7 +17,6 @@ export const checkRows = {
       'look for messages that answer each other without end, or raise `max_events`',
     ],
     isGap: true,
-    since: '0.14.0',
   },
   'added-phase-abandoned': {
     meaning: [
@@ -27,7 +25,6 @@ export const checkRows = {
       'if the message quotes your own invariant, let it skip the nodes that are down',
     ],
     isGap: false,
-    since: '0.14.0',
   },
   'defaults-unchecked': {
     meaning: [
@@ -35,7 +32,6 @@ export const checkRows = {
       'write the line that the message shows, or name the defaults under `skip`',
     ],
     isGap: true,
-    since: '0.14.0',
   },
   'field-always-undefined': {
     message: [
@@ -43,7 +39,6 @@ export const checkRows = {
       'correct what the field reads, or leave it out',
     ],
     isGap: true,
-    since: '0.14.0',
   },
   'decisions-all-alike': {
     message: [
@@ -51,7 +46,6 @@ export const checkRows = {
       'disagree; let `decisions` show the decided commands',
     ],
     isGap: true,
-    since: '0.14.0',
   },
   'vote-for-null': {
     message: [
@@ -59,7 +53,6 @@ export const checkRows = {
       "agrees with any value; show a no-op as another value, such as 'no-op'",
     ],
     isGap: true,
-    since: '0.14.0',
   },
   'command-always-threw': {
     message: [
@@ -67,6 +60,5 @@ export const checkRows = {
       'such an error counts as a refusal, so correct its cause if it is a bug',
     ],
     isGap: true,
-    since: '0.14.0',
   },
 } as const satisfies Record<string, Row>;

@@ -9,6 +9,5 @@ export const exhaustiveRows = {
       'your own a `hash` of its memory, or `hash: () => 0` if it has none',
     ],
     isGap: true,
-    since: '0.14.0',
   },
 } as const satisfies Record<string, Row>;

@@ -72,7 +72,6 @@ export const faultRows = {
     ],
     isGap: true,
     isSymptom: true,
-    since: '0.9.0',
   },
   'connections-unbroken': {
     message: [
@@ -107,7 +106,6 @@ export const faultRows = {
       },
     ],
     isGap: true,
-    since: '0.10.0',
   },
   'attack-without-decision': {
     message: [
@@ -115,7 +113,6 @@ export const faultRows = {
       'check that `submit` leads to a decision, and that `observe` shows it',
     ],
     isGap: true,
-    since: '0.14.0',
   },
   'attack-without-phases': {
     message: [
@@ -124,7 +121,6 @@ export const faultRows = {
       'and a number with the same name, which ends in view, round, height, sequence or slot',
     ],
     isGap: true,
-    since: '0.14.0',
   },
   'attack-without-view': {
     message: [
@@ -134,7 +130,6 @@ export const faultRows = {
       'if the protocol never changes its view, set `bounds: { epochs: 0 }`',
     ],
     isGap: true,
-    since: '0.14.0',
   },
   'lies-unsigned': {
     message: [
@@ -143,7 +138,6 @@ export const faultRows = {
       'and not as text or bytes',
     ],
     isGap: true,
-    since: '0.13.0',
   },
   'lies-unverified': {
     message: [
@@ -152,7 +146,6 @@ export const faultRows = {
       'for a checksum or a signature of its own, which you can turn off in the test',
     ],
     isGap: true,
-    since: '0.13.0',
   },
   'malformed-lie': {
     message: [
@@ -161,17 +154,15 @@ export const faultRows = {
     ],
     isGap: false,
     isAboutStep: true,
-    since: '0.13.0',
   },
   'borrowed-lie': {
     message: [
       'a correct node failed in {runs} of the runs, after a lie with a message from another run;',
-      'that is a bug if `host.sign` makes all signatures of your class, and `strict: 0.13.0` or a',
-      'later release then makes it a failure',
+      'that is a bug if `host.sign` makes all signatures of your class, and `strict: true` then',
+      'makes it a failure',
     ],
     isGap: false,
     isAboutStep: true,
-    since: '0.14.0',
   },
   'spoiled-evidence-accepted': {
     message: [
@@ -181,7 +172,6 @@ export const faultRows = {
     ],
     isGap: false,
     isAboutStep: true,
-    since: '0.13.0',
   },
   'no-byzantine-fault': {
     message: ['the scenario has Byzantine nodes, but none misbehaved'],
@@ -195,7 +185,6 @@ export const faultRows = {
   'byzantine-not-a-host': {
     message: ['`byzantine` lists {names}, so no program lied;', 'choose among the hosts {hosts}'],
     isGap: true,
-    since: '0.8.0',
   },
   'exited-before-faults': {
     message: [

@@ -8,7 +8,6 @@ export const historyRows = {
       'store each update before its confirmation, and keep it in every merge',
     ],
     isGap: true,
-    since: '0.14.0',
   },
   'history-read-without-value': {
     message: [
@@ -16,6 +15,5 @@ export const historyRows = {
       'or set; return 0 or [] for a missing one, and let a read that has failed throw',
     ],
     isGap: true,
-    since: '0.14.0',
   },
 } as const satisfies Record<string, Row>;

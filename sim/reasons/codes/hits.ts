@@ -13,6 +13,5 @@ export const hitRows = {
     ],
     isGap: true,
     isSymptom: true,
-    since: '0.14.0',
   },
 } as const satisfies Record<string, Row>;

@@ -10,7 +10,6 @@ export const lockRows = {
       'no proof, so review its check of certificates',
     ],
     isGap: true,
-    since: '0.14.0',
   },
   'locks-excused': {
     message: [
@@ -19,6 +18,5 @@ export const lockRows = {
       'or a node had stopped before it could show its votes',
     ],
     isGap: false,
-    since: '0.14.0',
   },
 } as const satisfies Record<string, Row>;

@@ -8,7 +8,6 @@ export const maelstromRows = {
       'type it again with plain hyphens',
     ],
     isGap: true,
-    since: '0.14.0',
   },
   'unanswered-after-fault': {
     message: [
@@ -16,6 +15,5 @@ export const maelstromRows = {
       'raise the time limit',
     ],
     isGap: true,
-    since: '0.14.0',
   },
 } as const satisfies Record<string, Row>;

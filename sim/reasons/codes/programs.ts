@@ -16,7 +16,6 @@ export const programRows = {
     message: ['{nodes} had just failed when the run ended, and may never come back'],
     remedies: [LONGER_RUN, 'use a search, which waits for the restart'],
     isGap: false,
-    since: '0.8.0',
   },
   'check-ended-early': {
     message: [
@@ -26,8 +25,6 @@ export const programRows = {
     ],
     isGap: true,
     isAboutStep: true,
-    since: '0.9.0',
-    gapSince: '0.10.0',
   },
   'still-stopping': {
     message: [
@@ -54,7 +51,6 @@ export const programRows = {
     ],
     isGap: true,
     isAboutStep: true,
-    since: '0.9.0',
   },
   'exit-in-outage': {
     message: [
@@ -63,7 +59,6 @@ export const programRows = {
       'let it keep trying, or give it `restart: 1s` to test what follows',
     ],
     isGap: false,
-    since: '0.10.0',
   },
   'calls-refused': {
     message: [
@@ -81,12 +76,10 @@ export const programRows = {
       { text: "give the program runtime: 'node'", with: ['programs'] },
     ],
     isGap: true,
-    since: '0.13.0',
   },
   unconfirmed: {
     message: ['the simulator may have decided this result:', '{doubt}'],
     isGap: true,
-    since: '0.13.0',
   },
   'no-traps': {
     message: [

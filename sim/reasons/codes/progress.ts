@@ -9,7 +9,6 @@ export const progressRows = {
     ],
     isGap: true,
     isAboutStep: true,
-    since: '0.14.0',
   },
   'progress-check-cut': {
     meaning: [
@@ -20,7 +19,6 @@ export const progressRows = {
     ],
     isGap: true,
     isAboutStep: true,
-    since: '0.14.0',
   },
   'idle-member-stays-behind': {
     message: [
@@ -30,7 +28,6 @@ export const progressRows = {
     ],
     isGap: false,
     isAboutStep: true,
-    since: '0.14.0',
   },
   'stalled-on-further-requests': {
     message: [
@@ -40,6 +37,5 @@ export const progressRows = {
     ],
     isGap: false,
     isAboutStep: true,
-    since: '0.14.0',
   },
 } as const satisfies Record<string, Row>;

@@ -54,7 +54,6 @@ export const raftRows = {
     ],
     isGap: false,
     isAboutStep: true,
-    since: '0.8.0',
   },
   'raft-old-term-committed': {
     message: [
@@ -63,7 +62,6 @@ export const raftRows = {
     ],
     isGap: false,
     isAboutStep: true,
-    since: '0.8.0',
   },
   'counted-not-stored': {
     message: [
@@ -72,7 +70,6 @@ export const raftRows = {
     ],
     isGap: false,
     isAboutStep: true,
-    since: '0.11.0',
   },
   'raft-no-server': {
     message: [

@@ -34,7 +34,6 @@ export const ruleRows = {
     ],
     isGap: true,
     isAboutStep: true,
-    since: '0.10.0',
   },
   'progress-left-open': {
     message: [
@@ -44,7 +43,6 @@ export const ruleRows = {
     ],
     remedies: [{ text: 'observe `electorates`', without: ['electorates'] }],
     isGap: true,
-    since: '0.10.0',
   },
   'never-exercised': {
     message: [
@@ -61,7 +59,6 @@ export const ruleRows = {
     ],
     isGap: false,
     isAboutStep: true,
-    since: '0.8.0',
   },
   'end-unreached': {
     message: [
@@ -69,7 +66,6 @@ export const ruleRows = {
       'allow more runs, or use the strategy `timelines`',
     ],
     isGap: false,
-    since: '0.8.0',
   },
   'nothing-to-check': {
     message: ['no node decided anything, so the invariants about decisions had nothing to check'],
@@ -81,7 +77,6 @@ export const ruleRows = {
       STANDSTILL,
     ],
     isGap: true,
-    since: '0.10.0',
   },
   'holds-vacuously': {
     message: ['{invariants} had nothing to check'],
@@ -90,7 +85,6 @@ export const ruleRows = {
       'list it under `skip`',
     ],
     isGap: true,
-    since: '0.13.0',
   },
   'default-clients-unserved': {
     message: ['no operation of the default clients was confirmed in {durationMs}'],
@@ -101,7 +95,6 @@ export const ruleRows = {
       'turn the clients off with `workload: { clients: 0 }`',
     ],
     isGap: true,
-    since: '0.10.0',
   },
   'not-shown': {
     message: ['the scenario is to show {missing}, which did not happen {when}'],
@@ -112,7 +105,6 @@ export const ruleRows = {
       'delete the line `shows: [{shows}]` if that is no longer its point',
     ],
     isGap: true,
-    since: '0.10.0',
   },
   'not-reached': {
     message: [
@@ -120,7 +112,6 @@ export const ruleRows = {
       '{remedy}',
     ],
     isGap: true,
-    since: '0.10.0',
   },
   unreachable: {
     message: [
@@ -128,7 +119,6 @@ export const ruleRows = {
       'raise --bounds to look further',
     ],
     isGap: true,
-    since: '0.10.0',
   },
   'few-runs-decided': {
     message: [
@@ -146,7 +136,6 @@ export const ruleRows = {
       'look for a bug that stops progress',
     ],
     isGap: true,
-    since: '0.10.0',
   },
   'voting-excused': {
     message: ['consensus/voting excused a wrong step in {runs} of the runs'],
@@ -158,7 +147,6 @@ export const ruleRows = {
       },
     ],
     isGap: false,
-    since: '0.11.0',
   },
   'few-leader-changes': {
     message: [
@@ -172,7 +160,6 @@ export const ruleRows = {
       'observe no `role` if the leader is fixed',
     ],
     isGap: true,
-    since: '0.11.0',
   },
   'nothing-decided': {
     message: ['no node decided anything in any run: `decided` of observe() stayed 0'],
@@ -228,7 +215,6 @@ export const ruleRows = {
       'use `every` or `some`',
     ],
     isGap: true,
-    since: '0.8.0',
   },
   'value-only-in-code': {
     message: [
@@ -241,7 +227,6 @@ export const ruleRows = {
   'rule-field-missing': {
     message: ['{rule} reads {field}, which was never observed;', '{remedy}'],
     isGap: true,
-    since: '0.11.0',
   },
   'rule-value-unknown': {
     message: [
@@ -249,12 +234,10 @@ export const ruleRows = {
       'its values include {values}',
     ],
     isGap: true,
-    since: '0.11.0',
   },
   'rule-field-misused': {
     message: ['{rule} uses {field} {how}'],
     isGap: true,
-    since: '0.11.0',
   },
   'rule-keeps-state': {
     message: [
@@ -262,7 +245,6 @@ export const ruleRows = {
       'a rule has no memory: observe what it must remember, or write a monitor',
     ],
     isGap: true,
-    since: '0.11.0',
   },
   'rule-has-memory': {
     message: [
@@ -271,7 +253,6 @@ export const ruleRows = {
       'a rule has no memory: observe what it must remember, or write a monitor',
     ],
     isGap: true,
-    since: '0.12.0',
   },
   'rule-node-unknown': {
     message: [
@@ -279,17 +260,14 @@ export const ruleRows = {
       'the nodes include {values}',
     ],
     isGap: true,
-    since: '0.12.0',
   },
   'rule-may-be-wrong': {
     message: ['{doubt}', '(this is a guess, and changes no verdict)'],
     isGap: false,
-    since: '0.12.0',
   },
   'rule-not-checked': {
     message: ['the rule "{title}" of {module} is not checked;', '{remedy}'],
     isGap: true,
-    since: '0.11.0',
   },
   'note-never-made': {
     message: ["finally reads noted('{name}'), but no client notes it;", 'check the spelling'],
@@ -316,7 +294,6 @@ export const ruleRows = {
     ],
     isGap: false,
     isAboutStep: true,
-    since: '0.11.0',
   },
   'symbol-not-compared': {
     message: [
@@ -324,6 +301,5 @@ export const ruleRows = {
       'give them a toJSON that returns what the nodes must agree on',
     ],
     isGap: true,
-    since: '0.10.0',
   },
 } as const satisfies Record<string, Row>;

@@ -43,7 +43,6 @@ export const searchRows = {
       'return the result, as in (run) => run.holds(), or read run.violation if you expect one',
     ],
     isGap: true,
-    since: '0.11.0',
   },
   'packages-slow': {
     message: [
@@ -52,7 +51,6 @@ export const searchRows = {
       'export const sharedPackages = {list}',
     ],
     isGap: false,
-    since: '0.11.0',
   },
   'violated-beyond-bounds': {
     message: ['{invariants} was violated, but only after a run had left its bounds'],
@@ -69,7 +67,6 @@ export const searchRows = {
       'run the default search too',
     ],
     isGap: false,
-    since: '0.8.0',
   },
   'faults-not-modelled': {
     message: [
@@ -77,7 +74,6 @@ export const searchRows = {
       'run the default search too',
     ],
     isGap: false,
-    since: '0.8.0',
   },
   'states-unexplored': {
     message: [

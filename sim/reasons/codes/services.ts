@@ -87,7 +87,6 @@ export const serviceRows = {
       'if the error is intended, add programs/writes-are-valid to `skip`',
     ],
     isGap: true,
-    since: '0.8.0',
   },
   'statement-refused': {
     message: [
@@ -96,7 +95,5 @@ export const serviceRows = {
       'if the error is intended, add programs/writes-are-valid to `skip`',
     ],
     isGap: true,
-    since: '0.10.0',
-    gapSince: '0.9.0',
   },
 } as const satisfies Record<string, Row>;

@@ -53,7 +53,6 @@ export const settingRows = {
   'needs-unmet': {
     message: ['this test lacks what it needs to show the effect of {name};', 'set {keys}'],
     isGap: true,
-    since: '0.11.0',
   },
   'rule-ignored': {
     message: [
@@ -61,12 +60,10 @@ export const settingRows = {
       'replace only the fields of its `paperRules`',
     ],
     isGap: true,
-    since: '0.14.0',
   },
   'option-doubtful': {
     message: ['options.{option}: {why}'],
     isGap: false,
-    since: '0.13.0',
   },
   'timeout-too-short': {
     message: [
@@ -74,7 +71,6 @@ export const settingRows = {
       '{neededMs}; raise it, or leave it out to get a default that suits the latency',
     ],
     isGap: false,
-    since: '0.14.0',
   },
   'regions-unused': {
     message: [
@@ -139,7 +135,6 @@ export const settingRows = {
       'use {needed} nodes, or lower failure_tolerance',
     ],
     isGap: false,
-    since: '0.11.0',
   },
   'partitions-unused': {
     message: ['no partition began with partition_probability: {probability}'],
@@ -156,12 +151,10 @@ export const settingRows = {
   'key-unused': {
     message: ['`{key}` has no effect {where};', 'remove it'],
     isGap: false,
-    since: '0.10.0',
   },
   'shows-not-sought': {
     message: ['only `schism run` checks the `shows` of this file;', '{remedy}'],
     isGap: false,
-    since: '0.10.0',
   },
   'initial-term-open': {
     message: [
@@ -169,7 +162,6 @@ export const settingRows = {
       'give every node a `term` of at least {term}',
     ],
     isGap: false,
-    since: '0.10.0',
   },
   'spread-unused': {
     message: ['`spread` changes nothing with the latency shape {shape};', 'remove it'],

@@ -63,7 +63,5 @@ export const tryRows = {
       '({paths}). Name its URLs, as in: schism try /orders, or for a worker: schism try /health',
     ],
     isGap: true,
-    since: '0.10.0',
-    gapSince: '0.9.0',
   },
 } as const satisfies Record<string, Row>;

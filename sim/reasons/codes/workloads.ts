@@ -41,7 +41,6 @@ export const workloadRows = {
       '{waitedMs} to begin; raise workload.clients, or lower per_second',
     ],
     isGap: false,
-    since: '0.10.0',
   },
   'queue-not-shared': {
     message: [
@@ -49,7 +48,6 @@ export const workloadRows = {
       'add `queue: shared` to workload.arrivals',
     ],
     isGap: false,
-    since: '0.11.0',
   },
   'no-command': {
     message: ['{machine} got no command;', 'add workload: { clients: 3 }'],

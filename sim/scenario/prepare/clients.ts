@@ -4,7 +4,6 @@ import { isOfUser, type AnyProtocol } from '../../engine/index.ts';
 import { clientsAreServed } from '../../faults/index.ts';
 import { createWorkload } from '../../history/index.ts';
 import type { ArrivalsConfig, OperationsConfig as Operations } from '../../history/index.ts';
-import { isStrictSince } from '../../reasons/index.ts';
 import type { Scenario } from '../schema/scenario.ts';
 import { inFull, type OperationsConfig, type WorkloadConfig } from '../schema/clients.ts';
 
@@ -41,7 +40,7 @@ export function clientsOf(
 function hasEarlierClient({ retry, strict, invariants }: Scenario, nodes: AnyProtocol): boolean {
   if (retry.earlier_client) return true;
   const stayed = !retry.retry_on.includes('TIMEOUT') || retry.abort_on.includes('TIMEOUT');
-  const isAsked = isStrictSince(strict, '0.14.0') || invariants?.includes(clientsAreServed.id);
+  const isAsked = strict === true || invariants?.includes(clientsAreServed.id);
   return stayed && (isOfUser(nodes) || nodes.hasOpaqueState === true) && !isAsked;
 }
 

@@ -15,7 +15,6 @@ import {
 import { createAdversary, performFault, withTimeline } from '../../faults/index.ts';
 import type { Fault, ReleasedFault } from '../../faults/index.ts';
 import { Recorder } from '../../history/index.ts';
-import { isStrictSince } from '../../reasons/index.ts';
 import type { Catalogue, ProtocolEntry } from '../catalogue.ts';
 import { clientsOf } from './clients.ts';
 import { factsOf } from './facts.ts';
@@ -269,7 +268,7 @@ function invariantsOf(
 function copyingOf({ network_assumptions, strict }: Scenario): Pick<WorldConfig, 'copiesMessages'> {
   const { shared_messages: isShared } = network_assumptions;
   if (isShared === true) return {};
-  const isAsked = isShared === false || isStrictSince(strict, '0.14.0');
+  const isAsked = isShared === false || strict === true;
   return { copiesMessages: isAsked ? 'always' : 'if-changed' };
 }
 

@@ -32,7 +32,7 @@ import {
 import { initial, schedule } from './schedule.ts';
 import { statedBounds } from './bounds.ts';
 import { stopAtWarning } from './warnings.ts';
-import { scenarioStrict } from './strict.ts';
+import { strictValue } from './strict.ts';
 
 const outcome = z
   .enum(['holds', 'violates'])
@@ -239,12 +239,11 @@ export const scenarioSchema = z
       .optional()
       .describe('Ids of invariants that are not checked, such as `programs/no-uncaught-error`.'),
     known: knownFailures.optional(),
-    strict: scenarioStrict
+    strict: strictValue
       .optional()
       .describe(
-        'A release of Schism. The test is inconclusive if it has one of the gaps that this ' +
-          'release knew, such as a check without evidence, or a search that a time limit ended. ' +
-          '`true` means 0.8.0. Default: some of these gaps are only warnings.',
+        'The test is inconclusive if it has a gap, such as a check without evidence, or a search ' +
+          'that a time limit ended. Default: these only warn.',
       ),
     early_warnings: z
       .array(z.string())

@@ -31,7 +31,7 @@ function outcomeOf(scenario: api.SubjectInput, flags: Flags): string {
   const guide: Guide = {
     api,
     scenarios: [scenario],
-    options: { strict: '0.14.0' },
+    options: { strict: true },
     seed: Number(flags.seed ?? 1),
     numRuns: Number(flags.runs ?? 200),
   };

@@ -36,7 +36,7 @@ export async function currentGuide(library: Library, seed: number): Promise<Guid
   return {
     api: await import('schism/property'),
     scenarios: recipeOf(library).map(withOutages),
-    options: { strict: '0.11.0' },
+    options: { strict: true },
     seed,
     numRuns: 200,
   };
@@ -48,7 +48,7 @@ export async function olderGuide(library: Library, seed: number, checkout: strin
   return {
     api: await import(pathToFileURL(resolve(checkout, 'dist/sim/api/property.mjs')).href),
     scenarios: inSizes(name, [EVERY_MEMBER], library === 'pbft' ? [4] : SIZES),
-    options: { strict: '0.10.0' },
+    options: { strict: true },
     seed,
     numRuns: 200,
   };

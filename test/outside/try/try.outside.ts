@@ -39,7 +39,7 @@ test('a right service passes, and gets a starter test beside the one that exists
   expect(code).toBe(0);
   expect(readFileSync('app.sim.test.mjs', 'utf8')).toBe('mine');
   const written = readFileSync('app-2.sim.test.mjs', 'utf8');
-  expect(written).toMatch(/'node:test'[^]*kill: \['app'\][^]*runs: 2[^]*strict: '0\.14\.0'/);
+  expect(written).toMatch(/'node:test'[^]*kill: \['app'\][^]*runs: 2[^]*strict: true/);
   expect(written).not.toContain('time:');
 });
 

@@ -20,7 +20,7 @@ import { cellOf, gapsOf } from '../table/results.ts';
 
 const root = temporaryFolder();
 const project = classProject();
-const STRICT = { strict: '0.14.0' };
+const STRICT = { strict: true };
 const raft = subject({ ...RAFT, name: 'a Raft' });
 
 async function cell(example: Example): Promise<string> {
@@ -92,9 +92,9 @@ test('a limit in added time is noted in every repetition of the run that counts'
 });
 
 slow.each([
-  [0.02, '0.13.0', 'passed checker-gave-up'],
-  [0.02, '0.14.0', 'inconclusive checker-gave-up'],
-  [0, '0.14.0', 'passed'],
+  [0.02, false, 'passed checker-gave-up'],
+  [0.02, true, 'inconclusive checker-gave-up'],
+  [0, true, 'passed'],
 ])('a causal store with %d deletes under strict %s: %s', async (deletes, strict, expected) => {
   expect(await cell(causalStore(deletes, { strict }))).toBe(expected);
 });
@@ -124,8 +124,8 @@ slow('the lines of the remedy close the gap of a list', async () => {
 });
 
 slow.each([
-  ['0.13.0', 'passed'],
-  ['0.14.0', 'inconclusive'],
+  [false, 'passed'],
+  [true, 'inconclusive'],
 ])('an exhaustive search has that gap too: under strict %s it is %s', async (strict, outcome) => {
   const source = `export const protocol = {
       name: 'own', durable: [], takesPuts: false, onMessage: {}, onRequest() {},

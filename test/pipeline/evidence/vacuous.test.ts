@@ -41,8 +41,7 @@ test('two ids do', async () => {
 test.each([
   [{ invariants: [ID] }, 0],
   [{ expect: { [ID]: 'holds' } }, 0],
-  [{ strict: '0.12.0' }, 0],
-  [{ strict: '0.13.0' }, 3],
+  [{ strict: true }, 3],
 ])('with %j the exit code is %i', async (keys, code) => {
   expect((await run({ ...ONE_ID, ...keys })).code).toBe(code);
   expect((await run({ ...ONE_ID, ...keys }, '--runs', '2', '--jobs', '1')).code).toBe(code);

@@ -69,7 +69,8 @@ const rows: Row[] = [
   ['equal hidden fields', subjects.hiding('7'), 'passed'],
   // A campaign abandons the batches of a module that is refused.
   ['different hidden fields', subjects.hiding('host.id'), 'refused', { campaign: null }],
-  ['different tags', subjects.hiding('host.id', "Symbol('tag')"), 'passed symbol-not-compared'],
+  ['different tags', subjects.hiding('host.id', "Symbol('tag')"),
+    'inconclusive symbol-not-compared'],
 
   ['often at a limit', subjects.oftenLimited(0), 'inconclusive limit', END_AT_LIMIT],
   ['often at a limit, and wrong', subjects.oftenLimited(80), 'failed rare/right', END_AT_LIMIT],
@@ -85,7 +86,7 @@ const rows: Row[] = [
   ['fails at five restarts, with a quiet time', subjects.programs(restarting(5, QUIET)), 'passed',
     LONG],
   ['its rule expires during the restarts', subjects.programs(expiring(false)),
-    'passed check-ended-early', LONG],
+    'inconclusive check-ended-early', LONG],
   ['its rule fails because of the restarts', subjects.programs(expiring(true)),
     'failed always/valid', LONG],
 

@@ -123,7 +123,7 @@ const HOOKS = [
 
 for (const [kind, keysFor] of Object.entries(KINDS)) {
   slow.each(HOOKS)(`the ignored hook of a ${kind} is %s: %#`, async (hook, code) => {
-    const { said } = await project.ask({ ...keysFor(code + LOADS), strict: '0.12.0' });
+    const { said } = await project.ask(keysFor(code + LOADS));
     expect(said).toMatch(/"outcome": ?"passed"/);
     expect(/"hook": ?"([^"]+)"/.exec(said)?.[1] ?? null).toBe(hook);
   });

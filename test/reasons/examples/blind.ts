@@ -7,7 +7,7 @@ import { APP, RAFT, run, search, write, type Example, type Examples } from '../e
 import { simulating, thrownBy } from './entry-points.ts';
 import { app, service, SERVICE } from './programs.ts';
 
-const STRICT: object = { strict: '0.14.0' };
+const STRICT: object = { strict: true };
 
 function asserting<T>(values: () => fc.Arbitrary<T>, predicate: (value: T) => unknown): Example {
   const options = { seed: 1, numRuns: 3, plugins: [plugin(STRICT)] };

@@ -96,7 +96,7 @@ function withoutPlugin(): void {
 function withoutResult(): void {
   const runs = schedules(subject({ ...RAFT, mutants: ['quorum-half'] }));
   const property = fc.property(runs, () => {});
-  fc.assert(property, { seed: 1, numRuns: 5, plugins: [plugin({ strict: '0.11.0' })] });
+  fc.assert(property, { seed: 1, numRuns: 5, plugins: [plugin({ strict: true })] });
 }
 
 export const ofEntryPoints: Examples = {

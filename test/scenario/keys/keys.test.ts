@@ -123,7 +123,7 @@ slow.each([
   ['load', 'bursts'],
   ['problem_type', 'consensus'],
 ])('plain programs get a warning for %s, also if strict', async (key, value) => {
-  const base = { ...COMMON, ...scenarios.programs, strict: '0.10.0' };
+  const base = { ...COMMON, ...scenarios.programs, strict: true };
   expect(await observe({ ...base, [key]: value })).toEqual({
     ...(await observe(base)),
     warned: [key],

@@ -19,4 +19,4 @@ machine: mild
 network_assumptions: { latency_ms: 1, spread: 0 }
 duration: 600ms
 seed: 1
-strict: '0.14.0'
+strict: true

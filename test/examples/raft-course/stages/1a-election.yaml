@@ -22,4 +22,4 @@ faults:
   reorder: true
 duration: 6s
 seed: 1
-strict: '0.14.0'
+strict: true

@@ -17,4 +17,4 @@ allowed_faults: [loss, duplicate, delay]
 network_assumptions: { latency_ms: 150, spread: 1 }
 duration: 3s
 seed: 1
-strict: '0.14.0'
+strict: true

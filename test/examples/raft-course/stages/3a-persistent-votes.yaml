@@ -14,4 +14,4 @@ faults: [crash]
 network_assumptions: { latency_ms: 80, spread: 1 }
 duration: 3s
 seed: 1
-strict: '0.14.0'
+strict: true

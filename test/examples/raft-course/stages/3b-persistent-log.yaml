@@ -32,4 +32,4 @@ faults:
   crash: raft
 duration: 3s
 seed: 1
-strict: '0.14.0'
+strict: true

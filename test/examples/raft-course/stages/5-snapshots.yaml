@@ -37,4 +37,4 @@ faults:
   crash: raft
 duration: 6s
 seed: 1
-strict: '0.14.0'
+strict: true

@@ -37,4 +37,4 @@ allowed_faults:
   crash: raft
 duration: 3s
 seed: 1
-strict: '0.14.0'
+strict: true
