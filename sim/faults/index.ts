@@ -133,4 +133,3 @@ export { stallSoFar } from './members/monitor.ts';
 export { sendsOf } from './effects/cut-broadcast.ts';
 export type { ExtraFault } from './model.ts';
 export type { Fault as ReleasedFault } from './fault.ts';
-export type { FaultName as ReleasedFaultName } from './model.ts';

@@ -1,6 +1,7 @@
 /** Turns the services of a test's Compose file into the `programs` option of `simulate`. */
 import { z } from 'zod';
 import { NotSimulatedError } from '../../engine/index.ts';
+import type { StandIn } from '../../programs/stand-ins/index.ts';
 import { composeConfig } from '../../scenario/index.ts';
 import type { ProgramOptions, SimulateOptions } from './options.ts';
 import { invalidOptionsError } from './read-options.ts';
@@ -10,7 +11,7 @@ export interface ComposeOptions extends Omit<SimulateOptions, 'programs'> {
   /** A Compose file, relative to the test. Its services become the programs. */
   readonly compose: string | ComposeFiles;
   /** Changes to the services of the file, and further programs. */
-  readonly programs?: Readonly<Record<string, Partial<ProgramOptions>>>;
+  readonly programs?: Readonly<Record<string, StandIn | Partial<ProgramOptions>>>;
 }
 
 interface ComposeFiles {

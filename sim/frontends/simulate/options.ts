@@ -1,10 +1,10 @@
 /** The types of the options of `simulate`. */
 import type { KnownFailure } from '../../engine/index.ts';
-import type { FaultName, ReleasedFaultName } from '../../faults/index.ts';
+import type { FaultName } from '../../faults/index.ts';
 import type { ClientTools, Describe, FinalTools } from '../../programs/cluster/index.ts';
 import type { RuleResult, RuleTime, Shown } from '../../programs/cluster/index.ts';
 import type { StandIn } from '../../programs/stand-ins/index.ts';
-import type { MachineBehaviour, ScenarioInput } from '../../scenario/index.ts';
+import type { MachineBehaviour, MachineName, ScenarioInput } from '../../scenario/index.ts';
 import type { ServiceCheck, StartConfig } from '../../scenario/index.ts';
 
 export interface ProgramOptions {
@@ -34,18 +34,6 @@ export interface ProgramOptions {
   /** More variables, each with values of which the run's seed chooses one. */
   readonly vary?: Readonly<Record<string, readonly (string | number | boolean)[]>>;
   readonly args?: readonly (string | number | boolean)[];
-  /** The delay after which a supervisor restarts it when it exits, such as `'1s'`. */
-  readonly restart?: string;
-  /** Later versions of it: each `'upgrade'` starts the next one. */
-  readonly next?: readonly string[];
-  /** When it is ready; `'exit'` is for a job. Default: when it listens, if it ever does. */
-  readonly ready?: { readonly port: number } | { readonly url: string } | 'exit';
-  /** It starts when these programs are ready. */
-  readonly after?: readonly string[];
-}
-
-/** A program as `simulate` takes it. Programs read `restart` of `ProgramOptions` as a string. */
-export interface GivenProgram extends Omit<ProgramOptions, 'restart'> {
   /**
    * The delay after which a supervisor restarts it when it exits, such as `'1s'`. With
    * `{ after: '1s', only: 'start' }`, only a failed start is excused.
@@ -53,6 +41,12 @@ export interface GivenProgram extends Omit<ProgramOptions, 'restart'> {
   readonly restart?:
     | string
     | { readonly after: string; readonly only: 'start'; readonly min_uptime?: string };
+  /** Later versions of it: each `'upgrade'` starts the next one. */
+  readonly next?: readonly string[];
+  /** When it is ready; `'exit'` is for a job. Default: when it listens, if it ever does. */
+  readonly ready?: { readonly port: number } | { readonly url: string } | 'exit';
+  /** It starts when these programs are ready. */
+  readonly after?: readonly string[];
 }
 
 /**
@@ -64,30 +58,13 @@ type RuleOf<Name extends string, Result = boolean | string> = (
   time: RuleTime,
 ) => Result;
 
-type KeyedRulesOf<Name extends string> = Readonly<
-  Record<string, RuleOf<NoInfer<Name>, RuleResult>>
->;
-
-/** Rules that may also return `{ key, message }`, or a list of violations. */
-export interface KeyedRuleOptions<Name extends string> {
-  /** Rules that must hold at every moment (safety), by title. */
-  readonly always?: KeyedRulesOf<Name>;
-  /** Rules that must become true after the last fault (liveness), by title. */
-  readonly eventually?: KeyedRulesOf<Name>;
-}
-
 /**
  * A list of kinds, or kinds with their targets. `true`: the kind may hit any program. A host such
  * as `worker-2` can be named too.
  */
 export type Faults<Name extends string = string> =
-  | readonly ReleasedFaultName[]
-  // Programs read the list, so it cannot gain kinds. A list with newer ones fits as an iterable.
-  | {
-      readonly [Kind in FaultName | typeof Symbol.iterator]?: Kind extends FaultName
-        ? boolean | readonly (Name | `${Name}-${number}`)[]
-        : () => Iterator<FaultName>;
-    };
+  | readonly FaultName[]
+  | { readonly [Kind in FaultName]?: boolean | readonly (Name | `${Name}-${number}`)[] };
 
 export interface WorkloadOptions {
   readonly kind: 'register' | 'set' | 'counter' | 'log' | 'list-append';
@@ -112,7 +89,8 @@ export interface WorkloadOptions {
   readonly commands?: readonly string[];
 }
 
-export interface ReplicasWorkload extends Pick<WorkloadOptions, 'program' | 'env' | 'args'> {
+/** Faults name its replicas as the program `replica`. */
+interface ReplicasWorkload extends Pick<WorkloadOptions, 'program' | 'env' | 'args'> {
   readonly kind: 'replicas';
   /** A module, relative to the test, that opens one replica. Its type is `ReplicaAdapter`. */
   readonly adapter: string;
@@ -132,32 +110,22 @@ export interface ReplicasWorkload extends Pick<WorkloadOptions, 'program' | 'env
 
 export interface SimulateOptions<Name extends string = string> {
   /** The programs, by host name. */
-  readonly programs: Readonly<Record<Name, ProgramOptions>>;
+  readonly programs: Readonly<Record<Name, StandIn | ProgramOptions>>;
   /**
    * The only faults that are injected: kinds, `['kill', 'pause']`, or kinds with the programs that
    * they may hit, `{ kill: ['worker'], pause: true }`. Default: crash, partition, pause and clock.
    */
-  readonly faults?: Faults<NoInfer<Name>>;
+  readonly faults?: Faults<NoInfer<Name> | 'replica'>;
   /**
    * Harsh behaviours of a real machine, such as TCP writes that arrive in several chunks. With the
-   * default, `'harsh'`, each run enables some at random. `'mild'` enables none. `'linux'`, or
-   * `{ linux: true }` in a variable of this type, has only what Linux does with ext4 and Ethernet.
-   * `{ split_writes: false }` sets a single one.
+   * default, `'harsh'`, each run enables some at random. `'mild'` enables none. `'linux'` has only
+   * what Linux does with ext4 and Ethernet. `{ split_writes: false }` sets a single one.
    */
   readonly machine?:
-    | 'harsh'
-    | 'mild'
+    | MachineName
     | {
         readonly [
-          Behaviour in
-            | MachineBehaviour
-            | 'linux'
-            | 'staggered_starts'
-            | 'host_details'
-            | 'minimal_proc'
-            | 'timers_by_time'
-            | 'early_deadlines'
-            | 'still_clocks'
+          Key in MachineBehaviour | 'linux' | 'staggered_starts' | 'host_details'
         ]?: boolean;
       };
   /**
@@ -171,7 +139,7 @@ export interface SimulateOptions<Name extends string = string> {
    */
   readonly client?: string | ((tools: ClientTools) => unknown);
   /** A ready workload for a database, in place of `client`. It makes the test strict. */
-  readonly workload?: WorkloadOptions;
+  readonly workload?: WorkloadOptions | ReplicasWorkload;
   /** How many clients run, each on a machine that faults do not hit; default 2. */
   readonly clients?: number;
   /**
@@ -192,9 +160,9 @@ export interface SimulateOptions<Name extends string = string> {
    */
   readonly checkedUntil?: Readonly<Record<string, string>>;
   /** Rules that must hold at every moment (safety), by title. */
-  readonly always?: Readonly<Record<string, RuleOf<NoInfer<Name>>>>;
+  readonly always?: Readonly<Record<string, RuleOf<NoInfer<Name>, RuleResult>>>;
   /** Rules that must become true after the last fault (liveness), by title. */
-  readonly eventually?: Readonly<Record<string, RuleOf<NoInfer<Name>>>>;
+  readonly eventually?: Readonly<Record<string, RuleOf<NoInfer<Name>, RuleResult>>>;
   /** Rules that must be true at some moment of at least one run, or the test is inconclusive. */
   readonly sometimes?: Readonly<Record<string, RuleOf<NoInfer<Name>>>>;
   /** Turns a binary message into text for the report: `(bytes) => 'Vote term=3'`. */

@@ -1,8 +1,8 @@
 /** `program`: the options of a program, with the type of the state that it observes. */
-import type { GivenProgram } from './options.ts';
+import type { ProgramOptions } from './options.ts';
 
 /** The result of `program`: its options, and the type of the state that it observes. */
-export type Program<State> = GivenProgram & {
+export type Program<State> = ProgramOptions & {
   /** Carries the type to the rules. It never has a value. */
   readonly '~state'?: State;
 };
@@ -13,7 +13,7 @@ export type Program<State> = GivenProgram & {
  */
 export function program<State extends object = Record<string, unknown>>(
   run: string,
-  options: Omit<GivenProgram, 'run'> = {},
+  options: Omit<ProgramOptions, 'run'> = {},
 ): Program<State> {
   return { run, ...options };
 }

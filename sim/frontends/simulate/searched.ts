@@ -35,10 +35,9 @@ import { openScenario, type Subject } from '../../load/run/index.ts';
 import { messagesOf } from '../../reasons/index.ts';
 import { passedFaultModelNote } from '../../report/index.ts';
 import { cutTextWarnings, formatProblems, shapeProblems } from '../../scenario/index.ts';
-import type { MachineName } from '../../scenario/index.ts';
 import { pathFrom } from './caller.ts';
 import { SimulationError } from './error.ts';
-import type { Faults } from './options.ts';
+import type { Faults, SimulateOptions } from './options.ts';
 import { runnerTimeout } from '../../support/io/index.ts';
 import type { StatedBounds } from '../../engine/index.ts';
 
@@ -159,7 +158,7 @@ export interface SearchOptions {
   /** The fault model, in place of the scenario's: `{ kill: ['worker'], partition: true }`. */
   readonly faults?: Faults;
   /** For programs: in place of the scenario's `machine`. */
-  readonly machine?: MachineName;
+  readonly machine?: NonNullable<SimulateOptions['machine']>;
   /** A folder of this test, relative to its file. Failures are kept there, and tried first. */
   readonly regressions?: string;
   /** Ends the search or the shrink early. What was found by then is reported. */

@@ -1,6 +1,6 @@
 /** `finally` checks the end state of each run, in the test. */
 import { expect } from 'vitest';
-import { simulate } from '../../../sim/index.ts';
+import { simulate, type SimulateOptions } from '../../../sim/index.ts';
 import { redis } from '../../../sim/programs/stand-ins/index.ts';
 import { cli } from '../../cli/harness.ts';
 import { failureOf, project } from './project.ts';
@@ -68,7 +68,7 @@ slow('work that ends a minute after the last request is not a violation', async 
   expect(await keepsAll(60_000, { faults: [] })).toMatchObject({ runs: 2 });
 });
 
-type Check = NonNullable<Parameters<typeof simulate<'cache' | 'api'>>[0]['finally']>;
+type Check = NonNullable<SimulateOptions<'cache' | 'api'>['finally']>;
 
 slow.each<[string, Check]>([
   [
