@@ -19,7 +19,7 @@ export interface Covered {
   /** How many faults were injected, by kind. */
   readonly faults: Readonly<Record<string, number>>;
   /** How many of those have hit something, by kind. */
-  readonly hits?: Readonly<Record<string, number>>;
+  readonly hits: Readonly<Record<string, number>>;
   /** Operations of clients by outcome: `ok`, `failed`, `unknown`. */
   readonly operations: Readonly<Record<string, number>>;
   /** No run of a protocol or class had clients, so no reply was checked; otherwise absent. */
@@ -138,14 +138,14 @@ const NO_VOTE_CHECKED =
 
 /** The row `Covered`: `200 runs, 68m of virtual time; faults: 473 crashes, 35 partitions` */
 export function coveredText(covered: Covered): string {
-  const { runs, faults, operations, requests, highestDecided, raftRuns, engines, newStates } =
+  const { runs, hits, operations, requests, highestDecided, raftRuns, engines, newStates } =
     covered;
   // Every test of programs has these checks, most of them for faults that it may not allow.
   const untested = (covered.untested ?? []).filter((id) => !id.startsWith('programs/'));
   const played = `${number(runs)} ${runs === 1 ? 'run' : 'runs'}`;
   const parts = [
     `${played}, ${virtualTimeText(covered.virtualMs)} of virtual time`,
-    faultsText(covered.hits ?? faults),
+    faultsText(hits),
     liesText(covered),
     requests === undefined ? operationsText(operations) : requestsText(requests),
     covered.withoutClients && NO_REPLY_CHECKED,

@@ -31,8 +31,6 @@ interface Failing {
   readonly statement: string;
   readonly error: string;
   readonly hasFallback: boolean;
-  /** It is a malformed write, and no write of its kind has succeeded. */
-  readonly isInvalid: boolean;
 }
 
 /** Null if nothing was excused. */
@@ -84,11 +82,7 @@ function exitsText(exits: Readonly<Record<string, number>>): string {
 export function unexplainedErrors(tally: Readonly<Tally>): Reason[] {
   const statements = alwaysFailing(tally)
     .filter(({ hasFallback }) => !hasFallback)
-    // Those that are a gap in every strict test come first, so that the cut keeps one.
-    .toSorted((a, b) => Number(b.isInvalid) - Number(a.isInvalid))
-    .map(({ statement, error, isInvalid }) =>
-      reason(isInvalid ? 'write-invalid' : 'statement-refused', { statement, error }),
-    );
+    .map(({ statement, error }) => reason('write-invalid', { statement, error }));
   const stops = namesIn(tally, 'stop-unexplained').map((error) =>
     reason('stop-unexplained', { error }),
   );
@@ -98,20 +92,14 @@ export function unexplainedErrors(tally: Readonly<Tally>): Reason[] {
 /** Each statement has its most frequent error. */
 function alwaysFailing(tally: Readonly<Tally>): Failing[] {
   const failed = new Map<string, { error: string; runs: number }>();
-  const invalid = new Set<string>();
-  for (const { statement, error, write = statement, count } of recordsIn(
-    tally,
-    'statement-failed',
-  )) {
+  for (const { statement, error, count } of recordsIn(tally, 'statement-failed')) {
     if (hasFact(tally, 'statement-succeeded', statement)) continue;
-    if (write !== '' && !hasFact(tally, 'statement-succeeded', write)) invalid.add(statement);
     const known = failed.get(statement) ?? { error, runs: 0 };
     failed.set(statement, { ...known, runs: known.runs + count });
   }
   return Array.from(failed, ([statement, { error, runs }]) => ({
     statement: quote(statement),
     error: quote(error),
-    isInvalid: invalid.has(statement),
     hasFallback: countOf(tally, 'statement-replaced', statement) >= LEAST_SHARE_OF_FALLBACKS * runs,
   }));
 }

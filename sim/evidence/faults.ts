@@ -9,6 +9,7 @@ import {
   faultSubjectOf,
   type WithNodes,
 } from '../scenario/index.ts';
+import { endsDrift } from './injected.ts';
 
 const LIES = new Set(['byzantine', 'lie', 'amnesia', 'twin']);
 
@@ -25,7 +26,7 @@ export function tallyFaults(of: WithNodes, world: World, tally: Tally): void {
       continue;
     }
     injected.push(action);
-    if (isArming(action)) continue;
+    if (isArming(action) || endsDrift(action)) continue;
     addFact(tally, runFact('fault', action.kind));
     tallyEffect(action as Fault, result !== 'idle', subject, tally);
   }

@@ -7,7 +7,7 @@ import { reason, type Reason } from '../reasons/index.ts';
 import { faultOf, faultModelOf, namedKindsOf, scheduledFaults } from '../scenario/index.ts';
 import { faultSubjectOf, type Scenario } from '../scenario/index.ts';
 import { featuresOf } from './features.ts';
-import { faultsIn, hitsIn } from './injected.ts';
+import { endsDrift, faultsIn, hitsIn } from './injected.ts';
 
 /** The faults of one kind, or of one problem of a disk, with one result. */
 interface Effect {
@@ -118,7 +118,7 @@ function ofEntries(scenario: Scenario, tally: Readonly<Tally>): Named[] {
   const faults = [...scenario.faults.map(faultOf), ...scheduledFaults(scenario)];
   return faults.flatMap((fault): Named[] => {
     // `no-lie-told` is about Byzantine nodes.
-    if (fault.kind === 'byzantine' || (fault.kind === 'clock-drift' && fault.ppm === 0)) return [];
+    if (fault.kind === 'byzantine' || endsDrift(fault)) return [];
     const problem = fault.kind === 'disk' ? fault.problem : '';
     const name = fault.kind === 'repeat' ? 'duplicate' : problem || fault.kind;
     const covers = (effect: Effect) => effect.kind === fault.kind && effect.problem === problem;

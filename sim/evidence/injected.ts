@@ -1,10 +1,15 @@
 /** The faults that runs have injected. */
-import { countsOf, recordsIn, type Tally } from '../engine/index.ts';
+import { countsOf, recordsIn, type FaultAction, type Tally } from '../engine/index.ts';
 
 /** The end of a fault and the request of an administrator are scheduled like faults. */
 const ENDS = /^(?:heal|restart|resume|end|request)\b/;
 
-/** Also those that have hit nothing. Released gaps ask this, so that they do not widen. */
+/** A drift has no end of its own kind: it ends when its rate is set to 0. */
+export function endsDrift(action: FaultAction): boolean {
+  return action.kind === 'clock-drift' && action['ppm'] === 0;
+}
+
+/** Also those that have hit nothing. They test nothing, so evidence comes from `hitsIn`. */
 export function faultsIn(tally: Readonly<Tally>): Record<string, number> {
   const all = Object.entries(countsOf(tally, 'fault'));
   return Object.fromEntries(all.filter(([kind]) => !ENDS.test(kind)));

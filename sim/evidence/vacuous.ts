@@ -21,9 +21,10 @@ export function vacuousWarnings(scenario: Scenario, tally: Readonly<Tally>): Rea
   const others = neverJudgedIn(tally).filter(
     (id) => !told.includes(id) && !id.startsWith('history/'),
   );
-  const gap = (code: 'nothing-to-check' | 'holds-vacuously', invariants: string[]): Reason[] =>
-    invariants.length === 0 ? [] : [reason(code, { invariants }, featuresOf(scenario, tally))];
-  return [...gap('nothing-to-check', withoutDecision), ...gap('holds-vacuously', others)];
+  const features = { ...featuresOf(scenario, tally), ownCode: false };
+  const gap = (code: 'nothing-decided' | 'holds-vacuously', invariants: string[]): Reason[] =>
+    invariants.length === 0 ? [] : [reason(code, { invariants }, features)];
+  return [...gap('nothing-decided', withoutDecision), ...gap('holds-vacuously', others)];
 }
 
 /** The invariants for which the options provide no subject, unless the scenario names them. */

@@ -7,7 +7,7 @@ import { faultModelOf, USUAL_FAULTS, type Scenario } from '../scenario/index.ts'
 import { fewDecisionsGaps } from './class-activity.ts';
 import { backlogWarnings } from './backlog.ts';
 import { blindCheckGaps } from './blind-checks.ts';
-import { faultsIn } from './injected.ts';
+import { faultsIn, hitsIn } from './injected.ts';
 import { idleFaultWarnings } from './idle-faults.ts';
 import { featuresOf } from './features.ts';
 import { outageExitWarnings } from './outage-exits.ts';
@@ -192,7 +192,7 @@ function historyGaps(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
     return [reason('history-writes-unread', {}, featuresOf(scenario, tally))];
   }
   if (!hasRead || tally['has-read-after-fault']) return [];
-  const hasFaults = Object.keys(faultsIn(tally)).some((kind) => kind !== 'lie');
+  const hasFaults = Object.keys(hitsIn(tally)).some((kind) => kind !== 'lie');
   return hasFaults ? [reason('history-no-read-after-fault', {}, featuresOf(scenario, tally))] : [];
 }
 
@@ -226,7 +226,7 @@ function protocolGaps(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
     ...raftReasons(scenario, tally, { isOptional: true }),
   ];
   if (tally['no-decision'] && !tally['has-decision'] && ofRaft.length === 0) {
-    gaps.push(reason('nothing-decided', {}, featuresOf(scenario, tally)));
+    gaps.push(reason('nothing-decided', {}, { ...featuresOf(scenario, tally), ownCode: true }));
   }
   return [...gaps, ...fewDecisionsGaps(scenario, tally)];
 }

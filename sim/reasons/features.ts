@@ -90,6 +90,8 @@ interface LocalFeatures {
   /** The nodes may have what it needs, and the test or the seed gives its time. */
   readonly entryMayHit: boolean;
   readonly drawnKindMayHit: boolean;
+  /** The protocol is not a built-in one. */
+  readonly ownCode: boolean;
   /** `partition_probability` is 1. */
   readonly certainPartitions: boolean;
   /** An entry of `known` that ended runs lacks `continue: true`, and may be given that. */

@@ -1,7 +1,6 @@
 /** Finds in the syntax of a rule what no proxy can see. Each finding is only a thing to try. */
 import type { AnyNode } from 'acorn';
 import { changesIn, nodesIn, syntaxOf, withHelpers } from '../support/syntax/index.ts';
-import type { Declaration } from '../support/syntax/index.ts';
 
 export type Literal = string | number | boolean;
 
@@ -15,19 +14,15 @@ export interface RuleCode {
   /** As in `table[key]`. */
   readonly hasLookup: boolean;
   /** The outer variables that it changes. */
-  readonly changes: readonly { name: string; isOfModule: boolean }[];
+  readonly changes: readonly string[];
 }
 
 const COMPARING = new Set(['===', '!==', '==', '!=', '<', '<=', '>', '>=']);
-/** `rule-keeps-state` is a released gap, so other changes give `rule-has-memory`. */
-const KEEPING = new Set(['=', '+=', '-=', '||=', '&&=', '??=', '++', 'set', 'add', 'push']);
 
-export function codeOf(rule: object, module: ReadonlyMap<string, Declaration>): RuleCode {
+export function codeOf(rule: object, module: ReadonlyMap<string, AnyNode>): RuleCode {
   const own = syntaxOf(rule);
   const parts = own === null ? [] : withHelpers(own, (name) => module.get(name));
-  // A released gap must not widen, so other helpers add no comparisons.
-  const plain = (name: string) => (module.get(name)?.beginsLine ? module.get(name) : undefined);
-  const nodes = own === null ? [] : withHelpers(own, plain).flatMap(nodesIn);
+  const nodes = parts.flatMap(nodesIn);
   const properties = nodes.flatMap((node) =>
     node.type === 'ObjectPattern' ? node.properties : [],
   );
@@ -58,11 +53,7 @@ export function codeOf(rule: object, module: ReadonlyMap<string, Declaration>): 
     }),
     words: new Set([...nodes.flatMap(memberOf), ...properties.flatMap(keyOf), ...literals]),
     hasLookup: nodes.some((node) => node.type === 'MemberExpression' && node.computed),
-    changes: parts.flatMap(changesIn).map(({ name, isOfMember, how }) => {
-      const declared = module.get(name);
-      const isOfModule = declared ? declared.beginsLine && !isWeak(declared.node) : isOfMember;
-      return { name, isOfModule: isOfModule && KEEPING.has(how) };
-    }),
+    changes: [...new Set(parts.flatMap(changesIn))],
   };
 }
 
@@ -79,6 +70,3 @@ function keyOf(property: AnyNode): string[] {
 }
 
 const nameOf = (node: AnyNode): string => (node.type === 'Identifier' ? node.name : '');
-
-const isWeak = (declaration: AnyNode): boolean =>
-  nodesIn(declaration).some((node) => ['WeakMap', 'WeakSet'].includes(nameOf(node)));

@@ -12,6 +12,7 @@ const MISUSES: Readonly<Record<RuleMisuse, string>> = {
   'ballot-as-round': 'as a round, but the ballot 3.n2 is 30002; divide by 10000 and round down',
 };
 const ABOUT_CRASHES = /^(?:is)?(?:up|down|alive|crashed|running|status)$/i;
+const ANSWERS_OTHERWISE = 'gives another answer if it is asked again';
 const MOST_VALUES = 6;
 
 /**
@@ -37,14 +38,14 @@ export function doubtsIn(tally: Readonly<Tally>, violated?: readonly string[]): 
     merged.set(key, { ...surest, known: `${other?.known ?? ''}\n${known}` });
   }
   const keepsState = (one: { rule: string; variable: string }): Reason =>
-    reason('rule-keeps-state', one);
+    reason('rule-keeps-state', { ...one, how: `changes the variable ${one.variable}` });
   return [
     ...[...merged.values()].map((one) => (one.isGuess ? asGuess(warningOf(one)) : warningOf(one))),
     ...recordsIn(tally, 'rule-variable').filter(isAsked).map(keepsState),
     ...recordsIn(tally, 'rule-variable-untried').filter(isAsked).map(keepsState).map(asGuess),
     ...recordsIn(tally, 'rule-memory')
       .filter(isAsked)
-      .map((one) => reason('rule-has-memory', one)),
+      .map((one) => reason('rule-keeps-state', { ...one, how: ANSWERS_OTHERWISE })),
     ...(violated ? [] : recordsIn(tally, 'rule-hint')).map(({ rule, hint }) =>
       reason('rule-may-be-wrong', { rule, doubt: `${rule}: ${hint}` }),
     ),

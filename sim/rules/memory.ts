@@ -41,9 +41,9 @@ export class Memory<Rule> {
 
   facts(rule: string): RunFact[] {
     if (this.result === 'same') return [];
-    const named = this.changes.filter(({ isOfModule }) => isOfModule);
+    if (this.changes.length === 0 && this.result === 'differs')
+      return [runFact('rule-memory', { rule })];
     const kind = this.result === 'differs' ? 'rule-variable' : 'rule-variable-untried';
-    if (named.length === 0 && this.result === 'differs') return [runFact('rule-memory', { rule })];
-    return named.map(({ name: variable }) => runFact(kind, { rule, variable }));
+    return this.changes.map((variable) => runFact(kind, { rule, variable }));
   }
 }

@@ -1,7 +1,4 @@
-/**
- * The invariants that had nothing to check in a run. The two lists define a released gap, so they
- * must not grow: a new invariant's monitor says `isVacuous` instead.
- */
+/** The invariants that had nothing to check in a run. */
 import { EventKind, isEventual, omitsDecisions, vacuousBy, type World } from '../engine/index.ts';
 import { recorderOf } from '../history/index.ts';
 

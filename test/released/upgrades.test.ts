@@ -45,9 +45,9 @@ const tagsCommands = classWith(
 
 // prettier-ignore
 slow.each([
-  ['a read that always fails', writing('SET a 1', 'LLEN a'), 'statement-refused'],
-  ['a poison message', writing('INCRBY a many'), 'statement-refused'],
-  ['a poison key', writing('LPUSH b 1', 'SET a 1', 'LPUSH a 1'), 'statement-refused'],
+  ['a read that always fails', writing('SET a 1', 'LLEN a'), 'write-invalid'],
+  ['a poison message', writing('INCRBY a many'), 'write-invalid'],
+  ['a poison key', writing('LPUSH b 1', 'SET a 1', 'LPUSH a 1'), 'write-invalid'],
   ['a stop at the tick after a failed write', stopsLater, 'stop-unexplained'],
   ['a tag in the commands of a Raft', tagsCommands, 'symbol-not-compared'],
 ])('%s is a gap', async (_, { fields, files }, code) => {

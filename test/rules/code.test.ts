@@ -17,7 +17,7 @@ test.each([
   ['(n) => n.reduce((all, one) => all.add(one))', '', []],
   ['(n) => most >= n.length || `most=${most}` // most++\n', 'let most = 3;', []],
 ])('the outer variables that %s changes in %j', (rule, module, variables) => {
-  expect(read(rule, module).changes.map(({ name }) => name)).toEqual(variables);
+  expect(read(rule, module).changes).toEqual(variables);
 });
 
 test('only fields count in a comparison', () => {

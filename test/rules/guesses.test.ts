@@ -92,10 +92,10 @@ test.each([
   ['rule-field-missing', 'always', '(n) => !n.some((a) => a.term.round > 1)', ''],
   ['rule-field-misused', 'sometimes', '(n) => n.some((a) => a.votedFor !== undefined)', ''],
   ['rule-keeps-state', 'sometimes', '() => ++calls > 9', 'let calls = 0;'],
-  ['rule-has-memory', 'sometimes', 'counting()', COUNTING],
-  ['rule-has-memory', 'sometimes', '() => left-- < 0', 'let left = 9;'],
+  ['rule-keeps-state', 'sometimes', 'counting()', COUNTING],
+  ['rule-keeps-state', 'sometimes', '() => left-- < 0', 'let left = 9;'],
   [
-    'rule-has-memory',
+    'rule-keeps-state',
     'sometimes',
     '([{ log }]) => seen.has(log) || !seen.add(log)',
     'const seen = new WeakSet();',

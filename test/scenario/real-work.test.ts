@@ -100,13 +100,13 @@ describe('a run that decides nothing', () => {
   test('names the invariants without evidence, and the node that told no lie', async () => {
     const { code, data } = await run({ ...PBFT, ...NO_CLIENTS });
     expect(code).toBe(0);
-    expect(data['nothing-to-check']?.['invariants']).toContain('pbft/agreement');
+    expect(data['nothing-decided']?.['invariants']).toContain('pbft/agreement');
     expect(data['no-lie-told']).toEqual({ nodes: ['n3'] });
   });
 
   test('does not doubt the invariants of an election', async () => {
     const { data } = await run({ ...RAFT, ...NO_CLIENTS, protocol: 'multi-paxos', duration: '1s' });
-    const ids = data['nothing-to-check']?.['invariants'];
+    const ids = data['nothing-decided']?.['invariants'];
     expect(ids).toContain('multi-paxos/agreement');
     expect(ids).not.toContain('multi-paxos/one-leader-a-ballot');
   });

@@ -134,9 +134,10 @@ function isGapOfTest(warning: Reason): boolean {
 
 function reportText(report: Report, session: Session): string {
   const { paint, call } = session;
-  const { verdict, readyMs, runs, virtualMs, faults, requests, findings, test, seed } = report;
+  const { verdict, readyMs, runs, virtualMs, faults, hits, requests, findings, test, seed } =
+    report;
   const sent = Object.keys(requests).length > 0 && { requests };
-  const covered = { runs, virtualMs, faults, operations: {}, newStates: null, ...sent };
+  const covered = { runs, virtualMs, faults, hits, operations: {}, newStates: null, ...sent };
   const ms = readyMs ?? 0;
   const ready = `Ready after ${ms < 1000 ? `${ms} ms` : `${(ms / 1000).toFixed(1)} s`}.`;
   const lines = [

@@ -57,6 +57,7 @@ export interface Report {
   /** As in `Covered`, for all stages together. */
   virtualMs: number;
   readonly faults: Record<string, number>;
+  readonly hits: Record<string, number>;
   /** By HTTP status, or `no answer`. */
   readonly requests: Record<string, number>;
   /** The checks of data that the clients could turn on. */
@@ -88,6 +89,7 @@ export async function tryService(options: TryOptions, progress: Progress): Promi
       runs: 0,
       virtualMs: 0,
       faults: {},
+      hits: {},
       requests: {},
       dataChecks: [],
       untested: SERVICE_CHECKS.map((name) => `service/${name}`),
@@ -251,13 +253,17 @@ async function search(
   progress.onStep(`checking that ${title}`);
   const tested = await testPrograms(given, resolve(file), {
     onRun: (run) => progress.onStep(title, run + 1),
-    onSearched({ runs, virtualMs, faults: injected, requests = {}, untested = [] }, hasFound) {
+    onSearched(
+      { runs, virtualMs, faults: injected, hits, requests = {}, untested = [] },
+      hasFound,
+    ) {
       const isSkipped = (id: string) => given.skip.includes(id);
       if (runs > 0 && flow === undefined)
         report.untested = report.untested.filter((id) => untested.includes(id) || isSkipped(id));
       report.runs += runs;
       report.virtualMs += virtualMs;
       addCounts(report.faults, injected);
+      addCounts(report.hits, hits);
       addCounts(report.requests, requests);
       if (hasFound) progress.onStep('shrinking the failure');
     },

@@ -9,8 +9,6 @@ export interface Answer {
   readonly target: string;
   /** What it does there, such as `insert`. Null if it may stand for any other action. */
   readonly action: string | null;
-  /** If it changes data: its statement of SQL, or the name of its command. */
-  readonly write?: string | undefined;
   readonly refusal: Refusal | null;
 }
 
@@ -24,6 +22,4 @@ export interface Refusal {
   readonly cause: 'design' | 'server' | 'condition' | 'statement';
   /** A library has only asked what the server has. The count of refusals leaves it out. */
   readonly isProbe?: boolean;
-  /** The error is about the syntax, a type or a name, and not about a value. */
-  readonly isMalformed?: boolean;
 }

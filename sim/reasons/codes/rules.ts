@@ -67,17 +67,6 @@ export const ruleRows = {
     ],
     isGap: false,
   },
-  'nothing-to-check': {
-    message: ['no node decided anything, so the invariants about decisions had nothing to check'],
-    remedies: [
-      { text: 'add `workload: { clients: 3 }` or a request', without: ['clients', 'requests'] },
-      TIME_TO_DECIDE,
-      FEWER_FAULTS,
-      LESS_LOSS,
-      STANDSTILL,
-    ],
-    isGap: true,
-  },
   'holds-vacuously': {
     message: ['{invariants} had nothing to check'],
     remedies: [
@@ -162,11 +151,14 @@ export const ruleRows = {
     isGap: true,
   },
   'nothing-decided': {
-    message: ['no node decided anything in any run: `decided` of observe() stayed 0'],
+    message: ['no node decided anything, so the invariants about decisions had nothing to check'],
     remedies: [
-      { text: 'add a workload', without: ['clients', 'requests'] },
-      LONGER_RUN,
-      'fix the election or the commit rule',
+      { text: 'add `workload: { clients: 3 }` or a request', without: ['clients', 'requests'] },
+      TIME_TO_DECIDE,
+      FEWER_FAULTS,
+      LESS_LOSS,
+      { text: 'check that `decided` of observe() rises', with: ['ownCode'] },
+      STANDSTILL,
     ],
     isGap: true,
   },
@@ -241,15 +233,7 @@ export const ruleRows = {
   },
   'rule-keeps-state': {
     message: [
-      '{rule} changes the variable {variable} of its module, which mixes the states of all runs;',
-      'a rule has no memory: observe what it must remember, or write a monitor',
-    ],
-    isGap: true,
-  },
-  'rule-has-memory': {
-    message: [
-      '{rule} gives another answer if it is asked again or its module is loaded afresh,',
-      'so it mixes the states of all runs;',
+      '{rule} {how}, so it mixes the states of all runs;',
       'a rule has no memory: observe what it must remember, or write a monitor',
     ],
     isGap: true,

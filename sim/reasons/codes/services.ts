@@ -83,14 +83,6 @@ export const serviceRows = {
   'write-invalid': {
     message: [
       '`{statement}` never succeeded: {error};',
-      'correct the statement or the schema;',
-      'if the error is intended, add programs/writes-are-valid to `skip`',
-    ],
-    isGap: true,
-  },
-  'statement-refused': {
-    message: [
-      '`{statement}` never succeeded: {error};',
       'correct the statement, its values or the schema;',
       'if the error is intended, add programs/writes-are-valid to `skip`',
     ],

@@ -2,13 +2,6 @@
 import { parse, type AnyNode, type Program } from 'acorn';
 import { full } from 'acorn-walk';
 
-/** A top-level name of a module. */
-export interface Declaration {
-  readonly node: AnyNode;
-  /** It is a function or the first variable of a statement, at the start of a line. */
-  readonly beginsLine: boolean;
-}
-
 export function parsed(text: string): Program | null {
   try {
     // The text of a function may refer to its class and its module.
@@ -42,34 +35,29 @@ export function nodesIn(root: AnyNode): AnyNode[] {
   return nodes;
 }
 
-export function declarationsIn(moduleText: string): Map<string, Declaration> {
-  const declarations = new Map<string, Declaration>();
+/** The top-level names of a module. */
+export function declarationsIn(moduleText: string): Map<string, AnyNode> {
+  const declarations = new Map<string, AnyNode>();
   for (const statement of parsed(moduleText)?.body ?? []) {
     const inner = statement.type === 'ExportNamedDeclaration' ? statement.declaration : statement;
-    const isAtStart = (moduleText[statement.start - 1] ?? '\n') === '\n';
     if (inner?.type === 'FunctionDeclaration' || inner?.type === 'ClassDeclaration') {
-      const beginsLine = isAtStart && inner.type === 'FunctionDeclaration';
-      declarations.set(inner.id.name, { node: inner, beginsLine });
+      declarations.set(inner.id.name, inner);
     }
     if (inner?.type !== 'VariableDeclaration') continue;
-    for (const [index, node] of inner.declarations.entries()) {
-      if (node.id.type !== 'Identifier') continue;
-      declarations.set(node.id.name, { node, beginsLine: isAtStart && index === 0 });
+    for (const node of inner.declarations) {
+      if (node.id.type === 'Identifier') declarations.set(node.id.name, node);
     }
   }
   return declarations;
 }
 
 /** The function, and the declarations that it names, directly or through others. */
-export function withHelpers(
-  own: AnyNode,
-  find: (name: string) => Declaration | undefined,
-): AnyNode[] {
+export function withHelpers(own: AnyNode, find: (name: string) => AnyNode | undefined): AnyNode[] {
   const parts = new Set([own]);
   for (const part of parts) {
     for (const node of nodesIn(part)) {
       const helper = node.type === 'Identifier' ? find(node.name) : undefined;
-      if (helper !== undefined) parts.add(helper.node);
+      if (helper !== undefined) parts.add(helper);
     }
   }
   return [...parts];

@@ -2,30 +2,20 @@
 import type { AnyNode } from 'acorn';
 import { nodesIn } from './parse.ts';
 
-interface Change {
-  /** A variable, or `this`. */
-  readonly name: string;
-  /** It changes the object, as in `seen.add(id)`, and not the variable. */
-  readonly isOfMember: boolean;
-  /** An operator such as `+=`, or a method such as `add`. */
-  readonly how: string;
-}
-
 const ADDING_METHODS = new Set(['set', 'add', 'push', 'unshift']);
 
-/** The changes of outer variables. A name that is declared anywhere inside counts as local. */
-export function changesIn(root: AnyNode): Change[] {
+/** The outer variables that it changes, or `this`. A name that is declared inside is local. */
+export function changesIn(root: AnyNode): string[] {
   const nodes = nodesIn(root);
   const locals = nodes.flatMap(patternsOf).flatMap(nodesIn);
-  return nodes.flatMap((node): Change[] => {
-    const [target, how = ''] = targetOf(node) ?? [];
-    let owner = target;
+  return nodes.flatMap((node): string[] => {
+    let owner = targetOf(node);
     while (owner?.type === 'MemberExpression') owner = owner.object;
-    if (owner?.type === 'ThisExpression') return [{ name: 'this', isOfMember: false, how }];
+    if (owner?.type === 'ThisExpression') return ['this'];
     if (owner?.type !== 'Identifier') return [];
     const { name } = owner;
     const isLocal = locals.some((local) => isVariable(local, name));
-    return isLocal ? [] : [{ name, isOfMember: owner !== target, how }];
+    return isLocal ? [] : [name];
   });
 }
 
@@ -34,13 +24,13 @@ function patternsOf(node: AnyNode): AnyNode[] {
   return 'params' in node ? node.params : [];
 }
 
-function targetOf(node: AnyNode): [target: AnyNode, how: string] | null {
-  if (node.type === 'AssignmentExpression') return [node.left, node.operator];
-  if (node.type === 'UpdateExpression') return [node.argument, node.operator];
+function targetOf(node: AnyNode): AnyNode | null {
+  if (node.type === 'AssignmentExpression') return node.left;
+  if (node.type === 'UpdateExpression') return node.argument;
   if (node.type !== 'CallExpression' || node.callee.type !== 'MemberExpression') return null;
   const { property } = node.callee;
   const method = property.type === 'Identifier' ? property.name : '';
-  return ADDING_METHODS.has(method) ? [node.callee, method] : null;
+  return ADDING_METHODS.has(method) ? node.callee : null;
 }
 
 /**

@@ -37,15 +37,6 @@ test.each([
   expect(sqlAnswer('app', sql, { code, message: 'no' }).refusal?.cause).toBe(cause);
 });
 
-test.each([
-  ['INSERT INTO "missing" values (1)', '42P01', true],
-  ['select flag from optional', '42P01', false],
-  ["insert into t values ('poison')", '22P02', false],
-])('%j with the error %s is a malformed write: %s', (sql, code, expected) => {
-  const { write, refusal } = sqlAnswer('app', sql, { code, message: 'no' });
-  expect(write !== undefined && refusal?.isMalformed).toBe(expected);
-});
-
 const HASH = 'a'.repeat(40);
 
 test.each([

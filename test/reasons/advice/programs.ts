@@ -9,7 +9,6 @@ import { fitting, gone, type Advice, type Case } from './row.ts';
 const HOOK = "require('module')._load = () => 1; require('os');";
 const SKIPPING_WRITES = { skip: ['programs/writes-are-valid'] };
 const failingWrite = writing('SET a 1', 'LPUSH a 1');
-const failingRead = writing('SET a 1', 'LLEN a');
 const crashLoop = restarting(Infinity);
 const ANSWERING = service('response.end();');
 
@@ -185,9 +184,6 @@ export const ofPrograms: Advice = {
   ],
   'write-invalid': [
     gone('with `skip`', run({ ...failingWrite.fields, ...SKIPPING_WRITES }, failingWrite.files)),
-  ],
-  'statement-refused': [
-    gone('with `skip`', run({ ...failingRead.fields, ...SKIPPING_WRITES }, failingRead.files)),
   ],
 
   'raft-other-shape': 'names no setting',

@@ -132,16 +132,6 @@ export const ofRules: Advice = {
       ),
     ),
   ],
-  'nothing-to-check': [
-    fitting('without clients', run(IDLE_PBFT), { says: ['add `workload'] }),
-    fitting('with clients and a short timeout', run(SHORT_TIMEOUT), {
-      says: ['options.election_timeout_ms'],
-      omits: ['workload', 'faults', 'duration'],
-    }),
-    fitting('with a request', run({ ...STOPPING, schedule: ['request n1 put x 1'] }), {
-      omits: ['request', 'duration'],
-    }),
-  ],
   'holds-vacuously': [
     fitting('with a long default timeout', run(SLOW_NETWORK), {
       says: ['options.election_timeout_ms'],
@@ -226,9 +216,19 @@ export const ofRules: Advice = {
     ),
   ],
   'nothing-decided': [
-    fitting('without clients', run(OWN, UNDECIDED), { says: ['add a workload'] }),
+    fitting('without clients', run(IDLE_PBFT), { says: ['add `workload'], omits: ['observe()'] }),
+    fitting('with clients and a short timeout', run(SHORT_TIMEOUT), {
+      says: ['options.election_timeout_ms'],
+      omits: ['workload', 'faults', 'duration'],
+    }),
+    fitting('with a request', run({ ...STOPPING, schedule: ['request n1 put x 1'] }), {
+      omits: ['request', 'duration'],
+    }),
+    fitting('of a module without clients', run(OWN, UNDECIDED), {
+      says: ['add `workload', 'observe()'],
+    }),
     fitting('with clients', run({ ...OWN, workload: { clients: 1 } }, UNDECIDED), {
-      omits: ['add a workload'],
+      omits: ['add `workload'],
     }),
   ],
   'finally-never-ran': [
@@ -260,7 +260,6 @@ export const ofRules: Advice = {
   'rule-value-unknown': 'names no setting',
   'rule-field-misused': 'names no setting',
   'rule-keeps-state': 'names no setting',
-  'rule-has-memory': 'names no setting',
   'rule-node-unknown': 'names no setting',
   'rule-may-be-wrong': 'names no setting',
   'rule-not-checked': 'names its cause',

@@ -25,7 +25,6 @@ export const replicas = (given: object): object =>
   optionsOf({ machine: 'mild', duration: '3s', ...given });
 const adapter = readFileSync(optionsOf({}).workload.adapter, 'utf8');
 const failingWrite = writing('SET a 1', 'LPUSH a 1');
-const failingRead = writing('SET a 1', 'LLEN a');
 const crashLoop = restarting(Infinity);
 
 export const ofPrograms: Examples = {
@@ -90,7 +89,6 @@ export const ofPrograms: Examples = {
       'rules.mjs': 'export const always = { whole: ({ app }) => !app.some((one) => one.broken) };',
     },
   ),
-  'statement-refused': run(failingRead.fields, failingRead.files),
   'write-invalid': run(failingWrite.fields, failingWrite.files),
 
   'check-no-answer': run({ ...SERVICE, checks: ['no-hang'] }, service('')),
@@ -102,7 +100,7 @@ export const ofPrograms: Examples = {
   'history-no-read': operating([WRITE]),
   'history-writes-unread': operating([WRITE, "'read', 'y', async () => null"]),
   'history-no-read-after-fault': operating([WRITE, "'read', 'x', async () => 1"], {
-    faults: [PAUSE],
+    faults: [{ at: '800ms', kill: 'app' }],
   }),
 
   'no-saved': run(replicas({ workload: { adapter: './adapter.mjs', ...steps() } }), {

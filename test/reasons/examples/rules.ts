@@ -12,7 +12,6 @@ export const ofRules: Examples = {
   'rule-value-unknown': never("n.role === 'primary'"),
   'rule-field-misused': never('n.log[0]'),
   'rule-keeps-state': never('++calls > 9', 'let calls = 0;'),
-  'rule-has-memory': never('++calls > 9', 'let first, calls = 0;'),
   'rule-node-unknown': never("n.id === 'S1'"),
   'rule-may-be-wrong': never('false', 'export const helper = () => true;'),
   'rule-not-checked': never('false', 'export const sometimes = { other: () => true };'),

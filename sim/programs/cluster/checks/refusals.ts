@@ -55,15 +55,13 @@ function* countsIn(batches: readonly Batch[]): Generator<RunFact> {
 function* outcomesIn(batches: readonly Batch[]): Generator<RunFact> {
   const succeeded = new Set<string>();
   const errors = new Map<string, string>();
-  const malformed = new Map<string, string>();
   const forbidden = new Set<string>();
   // A server that lacks a script refuses it only until the client sends its text.
   const admitted = new Set<string>();
   const serverErrors = new Map<string, string>();
   for (const { answers, isAfterFault } of batches) {
-    for (const { statement, write, refusal } of answers) {
-      if (write !== undefined && refusal?.isMalformed) malformed.set(statement, write);
-      if (refusal === null) succeeded.add(statement).add(write ?? statement);
+    for (const { statement, refusal } of answers) {
+      if (refusal === null) succeeded.add(statement);
       else if (refusal.cause === 'statement') errors.set(statement, refusal.error);
       else if (refusal.cause === 'condition') forbidden.add(statement);
       if (refusal?.cause !== 'server') admitted.add(statement);
@@ -82,8 +80,7 @@ function* outcomesIn(batches: readonly Batch[]): Generator<RunFact> {
   const replaced = replacedIn(batches.flatMap(({ answers }) => answers));
   for (const [text, error] of errors) {
     const statement = maskSecrets(text);
-    const write = maskSecrets(malformed.get(text) ?? '');
-    yield runFact('statement-failed', { statement, error: maskSecrets(error), write });
+    yield runFact('statement-failed', { statement, error: maskSecrets(error) });
     if (replaced.has(text)) yield runFact('statement-replaced', statement);
   }
 }

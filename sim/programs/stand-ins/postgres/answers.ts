@@ -24,12 +24,6 @@ const SYNTAX_ERROR = '42601';
 const OF_SERVER = /^(?:08|53|57|58|25006)/;
 /** The database, schema, column, object, function or table does not exist. */
 const MISSING = new Set(['3D000', '3F000', '42703', '42704', '42883', '42P01']);
-/** Bad syntax, a wrong type, or a name that is unknown or ambiguous. */
-// prettier-ignore
-const MALFORMED = new Set([
-  '3F000', '42601', '42702', '42703', '42704', '42804', '42846', '42883', '42P01', '42P02', '42P08',
-  '42P10', '42P18',
-]);
 
 /** A migration may have made such a change already. */
 const REMOVES = /^(?:drop |alter .* (?:drop|rename) )/i;
@@ -58,12 +52,8 @@ export function answerTo(client: string, whole: string, error?: SqlError): Answe
     error: error.message,
     cause: causeOf(sql, statement, error.code),
     isProbe: isProbe(statement, error.code),
-    isMalformed: MALFORMED.has(error.code),
   };
-  const write = CHANGES_ROWS.test(statement.toLowerCase().replaceAll('"', ''))
-    ? statement
-    : undefined;
-  return { client, statement, ...purposeOf(statement), write, refusal: refusal ?? null };
+  return { client, statement, ...purposeOf(statement), refusal: refusal ?? null };
 }
 
 /** The same text for all uses of a statement, also with lists of other lengths. */

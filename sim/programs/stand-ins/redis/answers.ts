@@ -15,7 +15,6 @@ const OF_SERVER = /^(?:BUSY|LOADING|MISCONF|NOGROUP|NOREPLICAS|NOSCRIPT|OOM|READ
 const OF_CONDITION = /^ERR no such key/;
 /** Redis has stopped or refused the script. Any other error is the script's own answer. */
 const SCRIPT_FAILED = / script: \w{40}|^NOAUTH|^ERR (?:Error compiling|Number of|value is|wrong n)/;
-const MALFORMED = /^(?:WRONGTYPE|ERR syntax error|ERR wrong number of arguments)/;
 
 const RUNS_SCRIPT = /^EVAL(?:SHA)?(?:_RO)?$/;
 /** These store no value, so they cannot replace a write that does. */
@@ -49,12 +48,7 @@ export function answerTo(
 ): Answer {
   const name = (args[0] ?? '').toUpperCase();
   const refusal = isError(reply)
-    ? {
-        error: reply.text,
-        cause: causeOf(name, reply.text),
-        isProbe: PROBES.test(name),
-        isMalformed: MALFORMED.test(reply.text),
-      }
+    ? { error: reply.text, cause: causeOf(name, reply.text), isProbe: PROBES.test(name) }
     : null;
   if (RUNS_SCRIPT.test(name)) {
     // Both ways to run a script are one statement, because a client tries its hash first.
@@ -69,8 +63,7 @@ export function answerTo(
   // The options of SET tell its uses apart. Other commands take lists of any length.
   const values = name === 'SET' ? ' ?'.repeat(Math.max(0, args.length - 2)) : '';
   const statement = `${name} ${target}${values}`.trim();
-  const write = command?.flags.includes('write') ? name : undefined;
-  return { client, statement, target, action: actionOf(name, command), write, refusal };
+  return { client, statement, target, action: actionOf(name, command), refusal };
 }
 
 /** `job:*:result` for `job:17:result`. */
