@@ -10,7 +10,7 @@ import { shapeProblems } from '../../sim/scenario/index.ts';
 import { simpler } from '../../sim/pipeline/shrink/simpler-timelines.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
-import { run as runExample } from '../reasons/example.ts';
+import { run as runExample, search as searchExample } from '../reasons/example.ts';
 import { brief, called, inFolder } from './table/results.ts';
 
 const folder = temporaryFolder();
@@ -170,6 +170,16 @@ const locker = file(
   await db.query('select now()').catch(() => {});`,
 );
 
+const looper = file(
+  'looper.mjs',
+  `import pg from ${JSON.stringify(resolve('node_modules/pg/lib/index.js'))};
+  const db = new pg.Client('postgres://app@db/app');
+  await db.connect();
+  setInterval(() => db.query('select pg_advisory_lock(1)').catch((error) => {
+    if (!process.env.RETRIES) throw error;
+  }), 100);`,
+);
+
 slow.each([
   [{ locks: true }, '', 'failed programs/no-uncaught-error'],
   [{ locks: true }, 'yes', 'passed'],
@@ -182,6 +192,22 @@ slow.each([
   };
   expect(brief(await inFolder(folder, runExample(scenario)))).toBe(outcome);
 });
+
+slow.each([
+  ['', 'failed'],
+  ['yes', 'passed'],
+])(
+  'a search cancels an advisory lock too; with the retry %j it has %s',
+  async (RETRIES, outcome) => {
+    const app = { run: looper, env: { RETRIES }, after: ['db'] };
+    const scenario = {
+      programs: { db: { run: 'postgres' }, app },
+      faults: ['error-reply'],
+      duration: '2s',
+    };
+    expect(await inFolder(folder, searchExample(8, scenario))).toMatchObject({ outcome });
+  },
+);
 
 test('a story tells only the hits', () => {
   const fault = { kind: 'error-reply', nodes: ['bank'] };

@@ -76,7 +76,7 @@ function variantAt({ node, variant }: Aim): ErrorReplyFault {
   const which = { ...(skip > 0 && { skip }), ...(count !== undefined && { count }) };
   // 502 covers the error that follows a finished request.
   const timing = answers.http === 504 && { early: true };
-  return { kind: 'error-reply', nodes: [node], ...answers, ...timing, ...which };
+  return { kind: 'error-reply', nodes: [node], ...answers, ...timing, locks: true, ...which };
 }
 
 function hitText(server: string, { caller, answer, isEarly }: ErrorHit): string {
