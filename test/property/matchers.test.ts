@@ -62,14 +62,9 @@ test('an operation that the model does not know is unknown', () => {
   );
 });
 
-test('among known operations, an unknown one only warns', () => {
-  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
-  onTestFinished(() => warn.mockRestore());
-  const pinged = (read: number): History =>
-    inTurn([{ type: 'write', value: 1 }, null], [{ type: 'ping' }, null], [{ type: 'read' }, read]);
-  expect(pinged(1)).toBeLinearizable(register());
-  expect(pinged(2)).not.toBeLinearizable(register());
-  expect(warn.mock.calls).toEqual([[expect.stringContaining('but not {"type":"ping"}')]]);
+test('so is one among known operations', () => {
+  const history = inTurn([{ type: 'write', value: 1 }, null], [{ type: 'Read' }, 2]);
+  expect(() => expect(history).toBeLinearizable(register())).toThrow('but not {"type":"Read"}');
 });
 
 test.each([

@@ -41,14 +41,10 @@ export function fitted(history: History, model: Checked): [History, Checked] | s
   if (types === undefined) return [history, model];
   const translated =
     workload === undefined ? history : toModelOperations(history as ClientHistory, workload);
-  const foreign = translated.filter((one) => !types.includes(typeOf(one) as string));
-  if (foreign[0] !== undefined) {
-    const input = JSON.stringify(foreign[0].input);
-    const why = `the model ${model.name} knows ${types.join(', ')}, but not ${input}`;
-    if (foreign.length === history.length) return why;
-    // Among known operations, it may be one without effect, or another name for a known one.
-    const id = JSON.stringify([model.name, typeOf(foreign[0])]);
-    warnOnce(id, `${why}, so such operations may be unchecked; rename or remove them`);
+  const foreign = translated.find((one) => !types.includes(typeOf(one) as string));
+  if (foreign !== undefined) {
+    const input = JSON.stringify(foreign.input);
+    return `the model ${model.name} knows ${types.join(', ')}, but not ${input}; rename or remove it`;
   }
   // The workload `register` has one register for each key.
   const hasCommands = translated.some((one, i) => typeOf(one) !== typeOf(history[i] as Operation));
