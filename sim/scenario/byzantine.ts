@@ -90,7 +90,7 @@ export function checkByzantineNodes(written: Written): Located[] {
   if (cluster === undefined) return beside;
   const hosts = sections.programs && hostNames(sections.programs);
   const numbered = { nodes: cluster.nodes, regions: [], clients: 0 };
-  // Released scenarios of programs may list n1. No node lies then, which is inconclusive.
+  // Stored traces of programs may list n1. No node lies then, which is inconclusive.
   const isNumbered = listed.every(({ name }) => plainNodeProblem(name, numbered) === null);
   for (const { name, path } of isNumbered ? [] : listed) {
     const message = plainNodeProblem(name, { ...numbered, hosts });

@@ -2,8 +2,7 @@
 import { mkdtempSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { simulate } from 'schism';
-import { redis } from 'schism/stand-ins';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, onTestFinished, vi } from 'vitest';
 import { moduleWith } from '../classes/project.ts';
 import { cliProcess, temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
@@ -105,13 +104,6 @@ slow('a script in a terminal matches a long message', async () => {
     return simulate({ programs, faults: [], seed: 1, runs: 1, out: root });
   });
   await expect(failing).rejects.toThrow(sentence);
-});
-
-test('the error of a stand-in has `issues` as in 0.8.0, and is a TypeError as in 0.9.0', () => {
-  const wrong = () => redis({ append_only: 7 as never });
-  const issues = [expect.objectContaining({ path: ['append_only'] })];
-  expect(wrong).toThrow(TypeError);
-  expect(wrong).toThrow(expect.objectContaining({ issues }));
 });
 
 slow.each([

@@ -15,12 +15,12 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 const at = (name: string) => join(folder, name);
 const view = (name: string, html: string) => cli(['view', '--lessons', name, '--html', at(html)]);
 
-slow('a path never means a shipped lesson, and former ids still do', async () => {
+slow('a path never means a shipped lesson', async () => {
   writeFiles(folder, { 'mine/split-vote.yaml': election });
   expect((await view(at('mine/split-vote'), 'own.html')).code).toBe(0);
   expect(readFileSync(at('own.html'), 'utf8').includes('Die erste Wahl')).toBe(true);
   expect((await view('mine/figure-8', 'none.html')).err).toContain('no such file or folder');
-  expect((await view('raft/figure-8', 'ours.html')).code).toBe(0);
+  expect((await view('lessons/figure-8', 'ours.html')).code).toBe(0);
   expect((await view(at('mine/split-vote'), 'mine/split-vote.yaml')).err).toContain('reads it');
   expect((await view(at('mine'), 'one.html')).err).toContain('name a folder');
 });

@@ -20,7 +20,6 @@ const ENDINGS = ['', '.yaml', '.yml'];
 const YAML = /\.ya?ml$/i;
 /** A file with a syntax error must be reported too, so this does not parse it. */
 const LESSON_KEY = /^(?:[^#\n]*[{,])?[ \t]*["']?lesson["']? *:/m;
-const FORMER_IDS = new Map([['raft/figure-8', 'lessons/figure-8']]);
 
 let shipped: Promise<LessonEntry[]> | undefined;
 
@@ -64,7 +63,7 @@ async function shippedLesson(name: string): Promise<LessonEntry> {
   const all = await shippedLessons();
   // The folder of an id is optional.
   const ids = all.map(({ id }) => (name.includes('/') ? id : basename(id)));
-  const entry = all[ids.indexOf(FORMER_IDS.get(name) ?? name)];
+  const entry = all[ids.indexOf(name)];
   if (entry !== undefined) return entry;
   const advice = YAML.test(name) ? '' : hint(name, ids, 'the shipped lessons are');
   throw new UsageError(

@@ -46,9 +46,7 @@ function configured(standIn: keyof typeof standIns, given: unknown): StandIn {
   const schema = standIns[standIn];
   const parsed = schema.safeParse(given);
   if (parsed.success) return { standIn, options: parsed.data };
-  const error = new TypeError(optionsMessage(standIn, schema, given));
-  // Programs read `issues`, as of a ZodError. It is not enumerable, so Node does not print it.
-  throw Object.defineProperty(error, 'issues', { value: parsed.error.issues });
+  throw new TypeError(optionsMessage(standIn, schema, given));
 }
 
 /** Redis: an imitation that needs no install, or with `engine: 'server'` the installed one. */
