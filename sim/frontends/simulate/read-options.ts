@@ -28,7 +28,7 @@ import { duration } from '../../support/values/index.ts';
 import { ClientSource } from './client-source.ts';
 import { SimulationError } from './error.ts';
 import { missingFiles, missingSetup } from './missing-files.ts';
-import type { SimulateOptions, WorkloadOptions } from './options.ts';
+import type { ProgramOptions, SimulateOptions } from './options.ts';
 
 /** The validated options, with defaults. */
 export interface CheckedOptions extends TestOptions {
@@ -42,7 +42,7 @@ export interface CheckedOptions extends TestOptions {
   readonly client?: SimulateOptions['client'] | ClientSource | undefined;
   readonly clients?: number | undefined;
   readonly workload?: AdapterWorkload | undefined;
-  readonly writtenWorkload?: WorkloadOptions | undefined;
+  readonly writtenWorkload?: SimulateOptions['workload'];
   readonly setup?: string | undefined;
   readonly finally?: Finally | undefined;
   readonly quiet?: number | undefined;
@@ -141,7 +141,9 @@ export function readOptions(options: unknown, folder: string): CheckedOptions {
   ];
   if (!read.success || problems.length > 0) throw invalidOptionsError(problems);
   const { duration: durationUs, ...rest } = read.data;
-  const { programs: asWritten, faults, workload } = options as SimulateOptions;
+  const { faults, workload } = options as SimulateOptions;
+  // By now, every program has `run`.
+  const asWritten = (options as SimulateOptions).programs as Record<string, ProgramOptions>;
   const allowed = rest.faults ?? usualFaultsOf(parsed, rest.workload);
   return {
     ...rest,

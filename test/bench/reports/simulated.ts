@@ -9,12 +9,16 @@ import { failureText, seedOfFailure } from '../../../sim/frontends/simulate/fail
 import {
   openPrograms,
   testPrograms,
+  type ProgramOptions,
   type SimulateOptions,
 } from '../../../sim/frontends/simulate/index.ts';
 import type { Pair } from './pair.ts';
 import { copyWrong } from './strip.ts';
 
-export type Test = SimulateOptions & { readonly seed: number };
+export interface Test extends SimulateOptions {
+  readonly programs: Readonly<Record<string, ProgramOptions>>;
+  readonly seed: number;
+}
 
 interface SimulatedPair extends Pick<Pair, 'name' | 'set' | 'cause' | 'reads' | 'seconds'> {
   /** The folder to which the paths of the test are relative. */
