@@ -47,6 +47,7 @@ function run(known: readonly object[], bodies = [WRITE, READ, READ], faults: obj
     faults,
     duration: '1s',
     known,
+    strict: false,
   };
   writeFileSync(path, writeYaml(scenario));
   return command(['run', path, '--seed', '1']);

@@ -74,7 +74,9 @@ slow('a write must succeed after the faults, unless the disk has failed', async 
   expect(refused).toContainEqual(expect.stringMatching(/workload\/writes-resume\s+to\s+`skip`/));
   expect(await project.run({ ...given, skip: ['workload/writes-resume'] })).toEqual(passed);
   const full = { at: '1900ms', disk: { nodes: 'db-1', problem: 'full' }, for: '10ms' };
-  expect(await project.run({ ...given, faults: [full, ...lateKill] })).toEqual(passed);
+  expect(await project.run({ ...given, faults: [full, ...lateKill], strict: false })).toEqual(
+    passed,
+  );
 });
 
 slow('a write or a read that is excused leaves its check undecided', async () => {
