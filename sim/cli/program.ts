@@ -1,7 +1,6 @@
 /** Registers all commands, and turns their errors into messages and exit codes. */
 import { Command, CommanderError } from 'commander';
 import {
-  acceptFormerFlags,
   helpAfterOptions,
   annotate,
   answerGuesses,
@@ -114,10 +113,7 @@ export function createProgram(io: Io): Command {
   }
   // Only an explicit help command joins the last group.
   program.helpCommand(true);
-  for (const command of program.commands) {
-    acceptFormerFlags(command);
-    answerGuesses(command);
-  }
+  for (const command of program.commands) answerGuesses(command);
   return program;
 }
 

@@ -119,8 +119,7 @@ test('the simulation is printed after the advice, and exits with 0 if it passes'
 });
 
 slow('--simulate --json adds what was measured', async () => {
-  // --rehearse is the former name of --simulate.
-  const args = ['advise', '-', '--rehearse', '--runs', '1', '--json'];
+  const args = ['advise', '-', '--simulate', '--runs', '1', '--json'];
   const { out } = await cli(args, { input: small });
   const { rehearsal } = JSON.parse(out) as { rehearsal: object };
   expect(rehearsal).toMatchObject({

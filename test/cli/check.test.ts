@@ -90,8 +90,7 @@ test('the HTML report is self-contained and escapes text', async () => {
   ]
     .map((each) => `${JSON.stringify({ ...each, outcome: 'ok', output: null })}\n`)
     .join('');
-  // --page is the former name of --html.
-  const { code } = await cli(['check', '-', '--page', path('page.html')], { input });
+  const { code } = await cli(['check', '-', '--html', path('page.html')], { input });
   expect(code).toBe(1);
   const page = readFileSync(path('page.html'), 'utf8');
   expect(page).toContain('&lt;b&gt;');

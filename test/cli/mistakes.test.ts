@@ -180,17 +180,6 @@ test('the help groups the commands by use, and has a sentence for each', async (
   for (const line of commands) expect(line).toMatch(/^ {2}\w+.* {2}\w/);
 });
 
-test.each([
-  ['search', '--polish', '--shrink-attempts', ['search', 'x.yaml']],
-  ['shrink', '--polish', '--shrink-attempts', ['shrink', 'x.msgpack']],
-  ['campaign start', '--patience', '--run-timeout', ['campaign', 'start', 'x.yaml']],
-])('%s still accepts %s, but its help shows only %s', async (command, former, flag, args) => {
-  const { out } = await cli([...command.split(' '), '--help']);
-  expect(out).toContain(flag);
-  expect(out).not.toContain(former);
-  expect((await cli([...args, former, 'many'])).err).toMatch(new RegExp(`${flag}: .*many`));
-});
-
 test('the version is that of the package and of the trace format', async () => {
   const { out } = await cli(['--version']);
   expect(out).toMatch(/^schism \d+\.\d+\.\d+ \(trace format \d+\)\n$/);

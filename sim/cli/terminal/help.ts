@@ -1,5 +1,5 @@
-/** The part of a command's help that follows its options, and flags that were renamed. */
-import { Option, type AddHelpTextContext, type Command } from 'commander';
+/** The part of a command's help that follows its options. */
+import type { AddHelpTextContext } from 'commander';
 
 export interface HelpSections {
   /** `test/outside/help` runs them in order. Each exits with 0, unless its text names a code. */
@@ -30,26 +30,4 @@ export function helpAfterOptions(sections: HelpSections): (context: AddHelpTextC
       ...(codes.length === 0 ? [] : [`Exit codes:\n${codes.join('\n')}`]),
     ].join('\n\n');
   };
-}
-
-/** By command and flag: the name under which the flag was released. */
-const formerNames: Readonly<Record<string, string>> = {
-  'advise --simulate': '--rehearse',
-  'check --html': '--page <file>',
-  'campaign --run-timeout': '--patience <duration>',
-  'search --shrink-attempts': '--polish <number>',
-  'shrink --shrink-attempts': '--polish <number>',
-};
-
-/** Keeps the former names of renamed flags working, without showing them in the help. */
-export function acceptFormerFlags(command: Command, name = command.name()): void {
-  for (const option of command.options.slice()) {
-    const flags = formerNames[`${name} ${option.long}`];
-    if (flags === undefined) continue;
-    const former = new Option(flags).hideHelp();
-    command.addOption(former).on(`option:${former.name()}`, (value?: string) => {
-      command.setOptionValue(option.attributeName(), value ?? true);
-    });
-  }
-  for (const subcommand of command.commands) acceptFormerFlags(subcommand, name);
 }

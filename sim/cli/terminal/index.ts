@@ -28,7 +28,7 @@ export {
 } from '../../support/io/index.ts';
 export type { Output, UserProblem } from '../../support/io/index.ts';
 export { annotate } from './annotations.ts';
-export { acceptFormerFlags, helpAfterOptions } from './help.ts';
+export { helpAfterOptions } from './help.ts';
 export { Interruption } from './interruption.ts';
 export type { Io } from './io.ts';
 export { collect, noteDeath } from './jobs.ts';
