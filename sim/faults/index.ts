@@ -132,4 +132,3 @@ export { everyMemberDecides, LOG_STAYS_BEHIND } from './members/monitor.ts';
 export { stallSoFar } from './members/monitor.ts';
 export { sendsOf } from './effects/cut-broadcast.ts';
 export type { ExtraFault } from './model.ts';
-export type { Fault as ReleasedFault } from './fault.ts';

@@ -16,7 +16,7 @@ export type {
   Timeout,
 } from './catalogue.ts';
 export { coerceSpelling } from './check/coerce.ts';
-export { brokenRules, validationRules, type ClusterSize } from './check/cluster-rules.ts';
+export { brokenRules } from './check/cluster-rules.ts';
 export { shapeProblems, type Located } from './check/issues.ts';
 export { formatProblems, sortProblems, type Problem } from './check/problems.ts';
 export { LONGEST_TEXT, readSource, type Source } from './check/source.ts';
@@ -50,7 +50,7 @@ export { topologyOf } from './prepare/topology.ts';
 export { drawMachine } from './prepare/machine.ts';
 export { factsOf, USUAL_FACTS } from './prepare/facts.ts';
 export { codeOf, expectationOf, prepare } from './prepare/prepare.ts';
-export type { Expectation, Prepared, PrepareOptions } from './prepare/prepare.ts';
+export type { Expectation, Prepared } from './prepare/prepare.ts';
 export { runUntilTime, scriptSteps } from './prepare/script.ts';
 export { hasPlannedFaults, randomFaultsEnd } from './prepare/timeline.ts';
 export { directorOf, drawnTimeline, faultModelOf, faultOf } from './prepare/timeline.ts';
@@ -71,7 +71,7 @@ export {
   networkAssumptions,
   problemType,
 } from './schema/cluster.ts';
-export { conditionForms, parseCondition } from './schema/condition.ts';
+export { parseCondition } from './schema/condition.ts';
 export { timelineEntry } from './schema/faults.ts';
 export { jsonSchema } from './schema/json-schema.ts';
 export {

@@ -77,16 +77,6 @@ export function whenText({ event }: Pick<TracedViolation, 'event'>, moment: Mome
   return { start: 'in the first state', event: `at event ${event}`, end: 'at the end' }[moment];
 }
 
-/** The explanation as text: the facts, then the chain, one line an event; at most `limit` lines. */
-export function explainText(
-  trace: Trace,
-  limit = 40,
-  shown = (event: TraceEvent): TraceEvent => event,
-): string {
-  const causes = causesText(trace, limit, shown);
-  return violationText(trace) + (causes === '' ? '' : `\n${causes}`);
-}
-
 /** Which invariant is violated, when and how. */
 export function violationText(trace: Trace): string {
   const violation = violationOf(trace);
@@ -134,7 +124,7 @@ export function causesText(
 }
 
 /** The heading of the causal chain. */
-export function beforeText(trace: Trace, { violation, chain }: Explanation): string {
+function beforeText(trace: Trace, { violation, chain }: Explanation): string {
   if (momentOf(trace, violation) === 'start') return 'nothing happened before it';
   const hasRequest = chain.some((index) => trace.events[index]?.fault?.kind === 'request');
   return (

@@ -126,7 +126,7 @@ const completionSchema = z.union([
   z.object({ type: z.enum(['fail', 'info']), error: z.string() }),
 ]);
 
-export const violationSchema = z.object({
+const violationSchema = z.object({
   invariant: z.string(),
   message: z.string(),
   event: index,
@@ -292,15 +292,20 @@ export const footerSchema = z.object({
 
 export type StoryLine = Readonly<z.infer<typeof storyLineSchema>>;
 export type StoryData = Readonly<z.infer<typeof storySchema>>;
+/** What a trace is a run of: the scenario, the seed and the nodes. */
 export type TraceHeader = z.infer<typeof headerSchema>;
+/** What the nodes did when they started, before the first event of a trace. */
 export type TraceStart = z.infer<typeof startSchema>;
 export type TracedNode = z.infer<typeof nodeSchema>;
+/** The states of all nodes after one event of a trace. */
 export type Snapshot = z.infer<typeof snapshotSchema>;
 export type TracedSend = z.infer<typeof sendSchema>;
 export type Patch = z.infer<typeof patchSchema>;
 export type Change = z.infer<typeof changeSchema>;
+/** One event of a trace, with the messages that it sent and the changes that it made. */
 export type TraceEvent = z.infer<typeof eventSchema>;
 export type Verdict = z.infer<typeof verdictSchema>;
+/** How the run of a trace ended, with its verdicts. */
 export type TraceFooter = z.infer<typeof footerSchema>;
 export type SavedBy = z.infer<typeof savedBySchema>;
 export type TraceEnds = Pick<Trace, 'header' | 'footer'>;

@@ -1,20 +1,12 @@
 /** Traces: record, write, read, replay, compare, explain and export. */
-export { cycleOf, type Cycle } from './cycle.ts';
-export { diffText, diffTraces, type TraceDiff } from './diff.ts';
-export { describeDifferences, differences, type Difference } from './difference.ts';
+export { cycleOf } from './cycle.ts';
+export { diffText, diffTraces } from './diff.ts';
+export { differences } from './difference.ts';
 export { Digest } from './digest.ts';
 export type { TracedDraw } from './draws.ts';
 export { chainTo, hasTellingStates, mayChangeState } from './chain.ts';
-export {
-  beforeText,
-  explain,
-  explainText,
-  causesText,
-  violationText,
-  momentOf,
-  whenText,
-} from './explain.ts';
-export type { Explanation, Moment } from './explain.ts';
+export { explain, causesText, violationText, momentOf, whenText } from './explain.ts';
+export type { Moment } from './explain.ts';
 export { traceDecoder, traceEncoder } from './file/codec.ts';
 export { checksum, frame, frameHead, frameNames, FrameType, magic } from './file/container.ts';
 export { foreignFile } from './file/foreign.ts';
@@ -33,33 +25,24 @@ export {
 export { PAGED_FROM_BYTES, type ByteSource } from './file/read.ts';
 export { readFrame, readPaged, readTrace, type ReadResult } from './file/read.ts';
 export type { Sink } from './file/frames.ts';
-export { joinParts, TraceWriter, writeTrace } from './file/write.ts';
+export { joinParts, writeTrace } from './file/write.ts';
 export { countOlderTwins, findOldest, wantedOf } from './find.ts';
 export { findSimilar, followAsPlayed, followSteps, reachEvent, reachStep } from './follow.ts';
-export { stepOf, stepsOf, withFaultsGoingOn, type Followed, type Step } from './follow.ts';
+export { stepOf, stepsOf, withFaultsGoingOn, type Step } from './follow.ts';
 export { beginLike, giveInputs, isAsPlayed } from './inputs.ts';
 export {
-  eventSchema,
-  footerSchema,
   shownVerdicts,
   formatVersion,
-  headerSchema,
   identityOf,
   labelOf,
   nameOf,
   snapshotEvery,
-  snapshotSchema,
-  startSchema,
   textHash,
-  violationSchema,
 } from './format.ts';
 export type {
-  Change,
-  Patch,
   Snapshot,
   Trace,
   TracedNode,
-  TracedSend,
   TracedViolation,
   TraceEvent,
   TraceFooter,
@@ -73,8 +56,7 @@ export { stateHash } from './node-states.ts';
 export { omittedText } from './omitted.ts';
 export { own, same } from './own.ts';
 export { Recorder, verdictsOf, type About } from './recorder.ts';
-export { endLike, replayTrace } from './replay.ts';
-export type { Divergence, MakeWorld, ReplayReport } from './replay.ts';
+export type { Divergence, ReplayReport } from './replay.ts';
 export { followPrepared, replayPrepared, runInSlices, runScenario } from './run-scenario.ts';
 export { CLASS_MARKS, markFields, PROGRAM_MARKS, type Marks } from './marks.ts';
 export type { RunObserver, ScenarioRun } from './run-scenario.ts';
@@ -82,17 +64,9 @@ export { stateAfter, stateAfterAll, stateAt, type ClusterState } from './state.t
 export { isSignature, messageFields, nestedText } from './text/nested.ts';
 export { jsonTypeOf, shownWords, shownLabel } from './text/json-label.ts';
 export { notesIn } from './notes.ts';
-export { changedFields, consequences, eventLine, resolvedLabel } from './text/line.ts';
-export {
-  mermaidMessages,
-  jsonLines,
-  textLines,
-  traceInfo,
-  traceJsonLines,
-  traceMermaid,
-  traceText,
-} from './text/render.ts';
-export { shivizEvents, traceShiviz } from './text/shiviz.ts';
+export { consequences, eventLine, resolvedLabel } from './text/line.ts';
+export { jsonLines, textLines, traceInfo, traceMermaid } from './text/render.ts';
+export { traceShiviz } from './text/shiviz.ts';
 export { milliseconds, pathText, dropReasonText, fieldText, valueText } from './text/format.ts';
 export { storyLineSchema } from './format.ts';
 export { briefLog } from './brief-log.ts';

@@ -70,7 +70,7 @@ slow.each([[[]], [['--enable-source-maps']]])('a stack names source lines, with 
   );
   const [, line] = /sim\/programs\/stand-ins\/index\.ts:(\d+):/.exec(stack) ?? [];
   const lines = readFileSync('sim/programs/stand-ins/index.ts', 'utf8').split('\n');
-  expect(lines[Number(line) - 1]).toContain('const error = new TypeError(optionsMessage(');
+  expect(lines[Number(line) - 1]).toContain('throw new TypeError(optionsMessage(');
   expect(stack).not.toContain('bundle.cjs');
 });
 

@@ -54,6 +54,12 @@ test.each(Object.keys(manifest.exports).filter((path) => !/json|protocols/.test(
   },
 );
 
+test('each export has a comment that says what it is for', () => {
+  const rows = reference.split('\n').filter((line) => line.startsWith('- '));
+  expect(rows.length).toBeGreaterThan(0);
+  expect(rows.filter((row) => !/^- (?:type )?`\w+`: \S+ \S+ \S+/.test(row))).toEqual([]);
+});
+
 test('a search that finds nothing says how far it went', async () => {
   const result = await search('../../scenarios/raft/basic-election.yaml', { runs: 10, seed: 4 });
   expect(result).toMatchObject({ runs: 10, seed: '4', found: null });

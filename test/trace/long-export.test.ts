@@ -3,7 +3,7 @@ import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect } from 'vitest';
 import { frameHead, FrameType, magic, messagePackParts } from '../../sim/trace/index.ts';
-import { readTrace, traceJsonLines, traceMermaid, type Trace } from '../../sim/trace/index.ts';
+import { jsonLines, readTrace, traceMermaid, type Trace } from '../../sim/trace/index.ts';
 import { cli, cliProcess, temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
 
@@ -19,7 +19,7 @@ beforeAll(async () => {
 });
 
 slow.each([
-  ['jsonl', () => Buffer.from(traceJsonLines(trace))],
+  ['jsonl', () => Buffer.from([...jsonLines(trace)].join(''))],
   ['msgpack', () => Buffer.concat([...messagePackParts(trace)])],
   ['mermaid', () => Buffer.from(traceMermaid(trace))],
 ])('as %s, it has the bytes of an export from memory', (format, expected) => {

@@ -2,15 +2,20 @@
 import { expect, test } from 'vitest';
 import { diffText, diffTraces } from '../../sim/trace/diff.ts';
 import { differences } from '../../sim/trace/difference.ts';
-import { explain, explainText } from '../../sim/trace/explain.ts';
+import { causesText, explain, violationText } from '../../sim/trace/explain.ts';
 import { labelOf, type Trace } from '../../sim/trace/format.ts';
 import { changedFields } from '../../sim/trace/text/line.ts';
 import { readTrace } from '../../sim/trace/file/read.ts';
-import { mermaidMessages, traceInfo, traceJsonLines } from '../../sim/trace/text/render.ts';
-import { traceMermaid, traceText } from '../../sim/trace/text/render.ts';
+import { mermaidMessages, jsonLines, traceInfo } from '../../sim/trace/text/render.ts';
+import { textLines, traceMermaid } from '../../sim/trace/text/render.ts';
 import { traceShiviz } from '../../sim/trace/text/shiviz.ts';
 import { expectGolden } from '../helpers/golden.ts';
 import { recordPinger, stormy, type PingerSetup } from '../helpers/worlds/pinger.ts';
+
+const traceText = (trace: Trace) => [...textLines(trace)].join('');
+const traceJsonLines = (trace: Trace) => [...jsonLines(trace)].join('');
+const explainText = (trace: Trace, limit = 40) =>
+  [violationText(trace), causesText(trace, limit, (event) => event)].filter(Boolean).join('\n');
 
 const setup: PingerSetup = { seed: '7', faults: stormy, limit: 4 };
 

@@ -13,6 +13,9 @@ import { blamedIn, historyIn, holdsIn, runContextOf, createRunContext } from './
 import { withStoryOf } from './story.ts';
 import { subject } from './subject.ts';
 
+/**
+ * A value of `scenarios`: a cluster with its clients and faults, and its run in the order of time.
+ */
 export class GeneratedScenario {
   readonly subject: Subject;
   readonly seed: string;

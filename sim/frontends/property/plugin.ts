@@ -8,6 +8,7 @@ import { readOptions } from './options.ts';
 import { reportGaps } from './verdict.ts';
 import { notePlugin } from './versions.ts';
 
+/** How `plugin` judges a property, and where it saves a failure. */
 export interface PluginOptions {
   /** The folder for the files of a failure or a warning. Default `out`. */
   readonly out?: string;

@@ -33,6 +33,7 @@ import { isClassFile } from '../../load/registry/index.ts';
 import { limitsOf, noteRunningTest } from './shrink-limits.ts';
 import { subject } from './subject.ts';
 
+/** What `scenarios` keeps fixed, and what it varies. */
 export interface ScenariosOptions extends PropertyOptions {
   /** The fields shared by all generated scenarios: protocol, options, mutants and expectations. */
   readonly base: Omit<SubjectInput, 'cluster_config'>;
@@ -40,14 +41,12 @@ export interface ScenariosOptions extends PropertyOptions {
   readonly module?: ProtocolModule;
   /** The smallest and the largest cluster; default [3, 5]. */
   readonly nodes?: readonly [number, number];
-  /** Defaults as in `clientOperations`, except that a scenario may have no clients. */
+  /** By default up to 3 clients with up to 20 operations. A scenario may have no clients. */
   readonly clients?: ClientOperationsOptions;
-  /** Defaults as in `faultPlans`. */
-  readonly faults?: Omit<FaultPlansOptions, 'nodes'>;
+  /** By default up to 4 faults, which start in the first 5 seconds. */
+  readonly faults?: FaultPlansOptions;
   /** Each scenario runs at least this long after its last fault. Default 10,000. */
   readonly faultFreeMs?: number;
-  /** The earlier name of `faultFreeMs`. */
-  readonly peaceMs?: number;
 }
 
 interface Draft {
@@ -69,7 +68,7 @@ export function scenarios(options: ScenariosOptions): fc.Arbitrary<GeneratedScen
   return new ScenarioArbitrary(options, shared);
 }
 
-const OWN_OPTIONS = ['base', 'module', 'nodes', 'clients', 'faults', 'faultFreeMs', 'peaceMs'];
+const OWN_OPTIONS = ['base', 'module', 'nodes', 'clients', 'faults', 'faultFreeMs'];
 
 class ScenarioArbitrary extends Drafted<Draft, GeneratedScenario> {
   private readonly source: Source;
@@ -196,7 +195,7 @@ function* simpler(draft: Draft, least: number, fewestClients: number): Generator
 }
 
 function inputOf(draft: Draft, options: ScenariosOptions): SubjectInput {
-  const { base, faultFreeMs = options.peaceMs ?? 10_000 } = options;
+  const { base, faultFreeMs = 10_000 } = options;
   const { nodes, faults, operations, latencyMs, seed } = draft;
   const { clients, limit } = operations;
   const lastMs = Math.max(0, ...faults.map(({ atUs, forUs }) => (atUs + forUs) / 1000));

@@ -20,6 +20,7 @@ import { candidatesOf, type Context } from './candidates.ts';
 import { noteRunningTest, ShrinkLimits } from './shrink-limits.ts';
 import { SeededRuns } from './seeded-runs.ts';
 
+/** How `schedules` generates and checks its runs. */
 export interface SchedulesOptions extends PropertyOptions {
   /** The name of one search strategy. Default: the portfolio of `schism search`. */
   readonly strategy?: string;
@@ -46,6 +47,7 @@ export function schedules(subject: Subject, options: SchedulesOptions = {}): Sch
   return new ScheduleArbitrary(subject, options);
 }
 
+/** The arbitrary that `schedules` returns. */
 export class ScheduleArbitrary extends fc.Arbitrary<Schedule> {
   private readonly source: Source;
   private readonly runs: SeededRuns;

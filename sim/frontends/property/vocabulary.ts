@@ -44,7 +44,8 @@ export function fitted(history: History, model: Checked): [History, Checked] | s
   const foreign = translated.find((one) => !types.includes(typeOf(one) as string));
   if (foreign !== undefined) {
     const input = JSON.stringify(foreign.input);
-    return `the model ${model.name} knows ${types.join(', ')}, but not ${input}; rename or remove it`;
+    const known = types.join(', ');
+    return `the model ${model.name} knows ${known}, but not ${input}; rename or remove it`;
   }
   // The workload `register` has one register for each key.
   const hasCommands = translated.some((one, i) => typeOf(one) !== typeOf(history[i] as Operation));

@@ -7,6 +7,7 @@ import type { StandIn } from '../../programs/stand-ins/index.ts';
 import type { MachineBehaviour, MachineName, ScenarioInput } from '../../scenario/index.ts';
 import type { ServiceCheck, StartConfig } from '../../scenario/index.ts';
 
+/** How `simulate` runs one program. */
 export interface ProgramOptions {
   /** A file relative to the test (`./worker.ts`), a command (`npm start`), or a stand-in. */
   readonly run: string | StandIn;
@@ -66,7 +67,7 @@ export type Faults<Name extends string = string> =
   | readonly FaultName[]
   | { readonly [Kind in FaultName]?: boolean | readonly (Name | `${Name}-${number}`)[] };
 
-export interface WorkloadOptions {
+interface WorkloadOptions {
   readonly kind: 'register' | 'set' | 'counter' | 'log' | 'list-append';
   /** A module or an executable, relative to the test, that performs operations on one node. */
   readonly adapter: string;
@@ -108,6 +109,7 @@ interface ReplicasWorkload extends Pick<WorkloadOptions, 'program' | 'env' | 'ar
   readonly timeout?: string;
 }
 
+/** The options of `simulate`: the programs, their faults, and what must hold. */
 export interface SimulateOptions<Name extends string = string> {
   /** The programs, by host name. */
   readonly programs: Readonly<Record<Name, StandIn | ProgramOptions>>;

@@ -127,7 +127,7 @@ async function open(file: string, bin: readonly string[] | undefined): Promise<S
   return opened.open;
 }
 
-/** Each option but `signal` is a flag of `schism search` too. */
+/** The options of `search`. Each but `signal` is a flag of `schism search` too. */
 export interface SearchOptions {
   /** The number of runs. Default: 20,000, or fewer if they are costly; with `time`, no limit. */
   readonly runs?: number;

@@ -18,6 +18,7 @@ import { isFile } from '../../support/io/index.ts';
 import { completed } from './complete.ts';
 import { followsSchedule, mayNeedEarlierClient } from './schedule-trial.ts';
 
+/** A checked scenario with its protocol, from which the world of each seed is made. */
 export interface Subject {
   /** The YAML text as a trace stores it. Module paths are relative to the current folder. */
   readonly text: string;
@@ -27,10 +28,6 @@ export interface Subject {
   readonly catalogue: Catalogue;
   /** The paths of the options that the scenario left unset and a search has tuned. */
   readonly tunedOptions?: readonly (readonly string[])[];
-  /** @deprecated The same as `tunedOptions`. */
-  readonly knobs?: readonly (readonly string[])[];
-  /** @deprecated It is never set. The scenario has `usual_run.varies`. */
-  readonly hasDefaultDuration?: boolean;
   /** Notes from opening the scenario, for verbose output. */
   readonly remarks?: readonly string[];
   /** Creates a fresh world configuration for one run. */

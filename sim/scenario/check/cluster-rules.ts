@@ -9,7 +9,7 @@ export interface ClusterSize {
 }
 
 /** The names and messages of these rules are part of the public API. */
-export const validationRules = [
+const validationRules = [
   {
     name: 'quorum_possible',
     holds: ({ nodes, failures }: ClusterSize) => nodes >= 2 * failures + 1,

@@ -13,7 +13,7 @@ import {
   type WorldConfig,
 } from '../../engine/index.ts';
 import { createAdversary, performFault, withTimeline } from '../../faults/index.ts';
-import type { Fault, ReleasedFault } from '../../faults/index.ts';
+import type { Fault } from '../../faults/index.ts';
 import { Recorder } from '../../history/index.ts';
 import type { Catalogue, ProtocolEntry } from '../catalogue.ts';
 import { clientsOf } from './clients.ts';
@@ -289,7 +289,7 @@ function stepsOf(scenario: Scenario, hosts: ProtocolEntry['hosts']): ScriptStep[
     clients: scenario.workload?.clients ?? 0,
   };
   return scenario.schedule.map((step) => {
-    if (typeof step !== 'string') return { type: 'fault', fault: faultOf(step) as ReleasedFault };
+    if (typeof step !== 'string') return { type: 'fault', fault: faultOf(step) };
     const parsed = parseStep(step, names);
     if (typeof parsed === 'string') throw new Error(`unchecked step "${step}": ${parsed}`);
     return parsed;

@@ -5,7 +5,7 @@ import type { TraceHeader, TraceStart } from '../format.ts';
 import { FrameWriter, packValue, type Sink } from './frames.ts';
 import { compactSnapshot } from './shared-fields.ts';
 
-export class TraceWriter {
+class TraceWriter {
   private readonly frames: FrameWriter;
 
   constructor(sink: Sink, header: TraceHeader, start: TraceStart, beginning: Snapshot) {

@@ -9,19 +9,11 @@ import { eventLine, resolvedLabel } from './line.ts';
 import { milliseconds, dropReasonText } from './format.ts';
 
 /** One line for each event. */
-export function traceText(trace: Trace): string {
-  return [...textLines(trace)].join('');
-}
-
 export function* textLines({ header, events }: Trace): Generator<string> {
   for (const event of events) yield `${eventLine(header, event)}\n`;
 }
 
 /** JSON lines: the header, the start, each event with its identity and label, the footer. */
-export function traceJsonLines(trace: Trace): string {
-  return [...jsonLines(trace)].join('');
-}
-
 export function* jsonLines({ header, start, events, footer }: Trace): Generator<string> {
   const line = (value: object) => `${exactJson(value)}\n`;
   yield line({ header });

@@ -4,7 +4,7 @@ import { nameOf, type Trace, type TraceEvent } from '../format.ts';
 import { resolvedLabel } from './line.ts';
 
 /** ShiViz can draw only a few thousand events. */
-export const shivizEvents = 2000;
+const shivizEvents = 2000;
 
 /** The pattern by which ShiViz parses the lines. It comes first, followed by an empty line. */
 const FORMAT = '(?<host>\\S+) (?<clock>\\{.*\\})\\n(?<event>.*)';
