@@ -1,11 +1,12 @@
 /** The values that operations wrote and read, so that a counterexample can include each writer. */
+import { canonical } from '../../sim/engine/index.ts';
 import type {
   MicroOperation,
   Operation,
   TransactionInput,
   Value,
 } from '../../sim/history/index.ts';
-import { type Model, canonical } from './model.ts';
+import { type Model } from './model.ts';
 
 /** The values written (`left`) and read (`saw`), as strings that include their key. */
 interface Evidence {

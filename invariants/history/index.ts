@@ -13,7 +13,7 @@ export { hasLostUpdates } from './eventual/losses.ts';
 export { evidenceOf } from './evidence.ts';
 export { describeOperation } from './explain.ts';
 export { checkLinearizable } from './linearizable/check.ts';
-export { canonical, type Access, type Model } from './model.ts';
+export { type Access, type Model } from './model.ts';
 export { appendString } from './models/append-string.ts';
 export { bank } from './models/bank.ts';
 export { counter } from './models/counter.ts';

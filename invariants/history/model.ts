@@ -1,4 +1,5 @@
 /** A model: the sequential specification against which a history is checked. */
+import { canonical } from '../../sim/engine/index.ts';
 import type { Value } from '../../sim/history/index.ts';
 
 /**
@@ -106,18 +107,6 @@ export interface Foresight<State> {
 export function valueKey(value: Value): string | number | bigint | boolean | null {
   if (typeof value === 'string') return `"${value}`;
   return typeof value === 'object' && value !== null ? canonical(value) : value;
-}
-
-/** JSON with sorted object keys, so that equal values give equal text. */
-export function canonical(value: unknown): string {
-  if (typeof value === 'bigint') return String(value);
-  // A separate string for each of millions of numbers would take gigabytes.
-  if (Array.isArray(value) && value.every(Number.isFinite)) return JSON.stringify(value);
-  if (Array.isArray(value)) return `[${value.map(canonical).join(',')}]`;
-  if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? 'undefined';
-  const entries = Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
-  const members = entries.map(([name, member]) => `${JSON.stringify(name)}:${canonical(member)}`);
-  return `{${members.join(',')}}`;
 }
 
 const NUMBER = /^-?([\d.]+(e-?\d+)?|0x[\da-f]+|infinity|nan)$/i;

@@ -1,7 +1,8 @@
 /** Weak levels allow a store that keeps nothing, so some read must return a written value. */
+import { canonical } from '../../sim/engine/index.ts';
 import type { RunFact } from '../../sim/engine/index.ts';
 import type { MicroOperation, Operation, Value } from '../../sim/history/index.ts';
-import { canonical, valueKey } from './model.ts';
+import { valueKey } from './model.ts';
 
 /** An operation in the vocabulary of the models. */
 export type Call = Pick<Operation, 'input' | 'outcome' | 'output'>;

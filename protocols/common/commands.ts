@@ -1,4 +1,5 @@
 /** The commands of the key-value store and their results. */
+import { isEqual } from '../../sim/engine/index.ts';
 import type { Command, Plain, Response } from '../../sim/engine/index.ts';
 import type { Table } from './table.ts';
 
@@ -81,7 +82,7 @@ function executeOnKey(
     }
     case 'cas': {
       const saw = values.get(key) ?? null;
-      if (!equal(saw, command.from ?? null)) return ok(Object.freeze({ swapped: false, saw }));
+      if (!isEqual(saw, command.from ?? null)) return ok(Object.freeze({ swapped: false, saw }));
       values.set(key, command.to ?? null);
       return swapped;
     }
@@ -150,14 +151,4 @@ function balances(values: Values, accounts: readonly string[], opening: number):
 
 function ok(value: Plain): Response {
   return Object.freeze({ type: 'ok', value });
-}
-
-/** Deep equality that ignores the order of an object's fields. */
-function equal(a: Plain | undefined, b: Plain | undefined): boolean {
-  if (a === b) return true;
-  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
-  if (Array.isArray(a) !== Array.isArray(b)) return false;
-  const [left, right] = [Object.entries(a), new Map(Object.entries<Plain | undefined>(b))];
-  if (left.length !== right.size) return false;
-  return left.every(([field, value]) => right.has(field) && equal(value, right.get(field)));
 }

@@ -3,7 +3,7 @@
  * whole state, or all changes that the peer has not acknowledged (Almeida et al. 2018, §6, "causal
  * delta-merging"). Changes are sent in order, so the receiver never has a gap.
  */
-import { deepFreeze, type NodeId } from '../../sim/engine/index.ts';
+import { isEqual, deepFreeze, type NodeId } from '../../sim/engine/index.ts';
 import { randomPeer } from '../common/index.ts';
 import { receiveClock } from './hybrid-clock.ts';
 import type { ConflictEffects, Deltas, KeyedItem, Whole } from './messages.ts';
@@ -11,7 +11,6 @@ import { changedItems, nextPeers } from './neighbours.ts';
 import { noteConflict } from './notes.ts';
 import type { ConflictRules } from './rules.ts';
 import { itemOf, storeItem, type GossipState } from './state.ts';
-import { isSameData } from './types/canonical.ts';
 import { areConcurrent, join, sum } from './vectors.ts';
 
 export function restartGossip({ options }: GossipState, effects: ConflictEffects): void {
@@ -88,7 +87,7 @@ function merge(
   const own = itemOf(rules, state, key);
   const merged = rules.merges(type, own.state, arriving.state);
   const updates = join(own.updates, arriving.updates);
-  if (updates === own.updates && isSameData(merged, own.state)) return false;
+  if (updates === own.updates && isEqual(merged, own.state)) return false;
   // After the merge this replica has all that the sender had, so any more were unknown to it.
   const isConflict = total === undefined ? areConcurrent(own.updates, known) : sum(updates) > total;
   if (isConflict) {

@@ -12,6 +12,7 @@ export { acrossBorder, isOfUser, SentCopies, sharingIn, stateCopyOf, type Copy }
 export { asReceived, asReplied, hasChangedMessage, sentCopiesFor } from './copies.ts';
 export { noteUnchecked, uncheckedOf } from './unchecked.ts';
 export { admitRequest, formerMessages } from './nodes/dispatch.ts';
+export { canonical, isEqual } from './equal.ts';
 export { erase } from './erase.ts';
 export { escapeHtml } from './escape-html.ts';
 export { EventQueue } from './event-queue.ts';

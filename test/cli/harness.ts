@@ -33,7 +33,7 @@ export async function cli(args: readonly string[], world: World = {}): Promise<R
   let code = 0;
   const isTrusted = world.isWary !== true && RUNS_CODE.test(args.join(' '));
   await runCli(isTrusted ? [...args, '--allow-outside'] : args, {
-    env: world.env ?? {},
+    env: { ...(world.isTty === true && { TERM: 'xterm' }), ...world.env },
     out: { isTty: world.isTty ?? false, columns: world.columns ?? 100 },
     err: { isTty: world.isTty ?? false },
     print: (text) => void (out += text),

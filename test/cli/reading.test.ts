@@ -20,10 +20,15 @@ test.each([
   ['UTF-8 with a BOM', Buffer.from(`\uFEFF${text}`)],
   ['UTF-16LE', little],
   ['UTF-16BE', Buffer.from(little).swap16()],
-  ['UTF-16 without a BOM', little.subarray(2)],
 ])('a history in %s is read', async (name, bytes) => {
   writeFileSync(path(`${name}.edn`), bytes);
   expect(await cli(['check', path(`${name}.edn`)])).toMatchObject({ code: 0, err: '' });
+});
+
+test.each(['é', 'e'])('UTF-16 without a BOM is refused with the remedy, with %s', async (sign) => {
+  writeFileSync(path('bare.edn'), Buffer.from(text.replaceAll('é', sign), 'utf16le'));
+  const { code, err } = await cli(['check', path('bare.edn')]);
+  expect([code, err]).toEqual([2, expect.stringContaining('UTF-8')]);
 });
 
 test('invalid UTF-8 is rejected, because different values could decode alike', async () => {

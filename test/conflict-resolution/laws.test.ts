@@ -1,9 +1,9 @@
 /** The laws of merging, for every replicated type, over states that replicas can reach. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { canonical } from '../../sim/engine/index.ts';
 import { conflictMutants } from '../../protocols/conflict-resolution/mutants.ts';
 import { paperRules } from '../../protocols/conflict-resolution/rules.ts';
-import { canonicalText } from '../../protocols/conflict-resolution/types/canonical.ts';
 import { replicatedTypes, typeNames } from '../../protocols/conflict-resolution/types/index.ts';
 import type { ReplicatedType } from '../../protocols/conflict-resolution/types/type.ts';
 import type { Plain } from '../../sim/engine/protocol.ts';
@@ -69,7 +69,7 @@ function reach(type: ReplicatedType, path: Steps): Reached {
   return { states, deltas };
 }
 
-const same = (one: Plain, other: Plain) => canonicalText(one) === canonicalText(other);
+const same = (one: Plain, other: Plain) => canonical(one) === canonical(other);
 
 type Law = (type: ReplicatedType, reached: Reached) => boolean;
 

@@ -1,12 +1,12 @@
 /** All lies that a behaviour can tell about one message, and what the adversary remembers. */
 import { expect, test } from 'vitest';
-import { EventKind, type Payload, type PendingEvent } from '../../sim/engine/index.ts';
+import { isEqual, EventKind, type Payload, type PendingEvent } from '../../sim/engine/index.ts';
 import { LieContext } from '../../sim/faults/byzantine/context.ts';
 import { damaged, inventions } from '../../sim/faults/byzantine/invent.ts';
 import { Memory } from '../../sim/faults/byzantine/memory.ts';
 import { echo, impersonate, misdate } from '../../sim/faults/byzantine/plausible.ts';
 import { mixEvidence, repeatEvidence, retype } from '../../sim/faults/byzantine/recombine.ts';
-import { isEqual, isPosition, isSeal } from '../../sim/faults/byzantine/structure.ts';
+import { isPosition, isSeal } from '../../sim/faults/byzantine/structure.ts';
 import { adversaryOf, leavesOf, withForgedFields } from '../../sim/faults/index.ts';
 import { oathWorld } from '../helpers/oath.ts';
 import { echoWorld, inject } from '../helpers/worlds/echo.ts';

@@ -66,6 +66,36 @@ test('what is written as JSON is read back, with its line numbers', () => {
   );
 });
 
+function jsonIn(text: string) {
+  const [problems, read]: [{ line: number; message: string }[], [number, unknown][]] = [[], []];
+  eachJson(text, problems, (line, value) => void read.push([line, value]));
+  return { read, problems: problems.map(({ line, message }) => `${line}: ${message}`) };
+}
+
+test('a JSON line is read exactly, with or without trailing commas', () => {
+  fc.assert(
+    fc.property(anyValue, fc.constantFrom('}', ',}', '},', ', } , '), (value, end) => {
+      const text = `\n{"a":${toJson(value)}${end}`;
+      expect(jsonIn(text)).toEqual({ read: [[2, { a: value }]], problems: [] });
+    }),
+    options,
+  );
+});
+
+test('a field named __proto__ is a field', () => {
+  const [[, value] = []] = jsonIn('[{"__proto__": {"a": 1}}]').read;
+  expect(Object.entries(value as object)).toEqual([['__proto__', { a: 1 }]]);
+});
+
+test.each([
+  ['[\n{"a" 1},\n{},\n{"b": x}\n]', ['2: expected one JSON', '4: expected one JSON']],
+  ['[\n{},\n{}\n', ['4: expected a ] to end']],
+  ['[{}]\n[]', ['2: expected nothing after']],
+  ['{}\n{"a": 1e30} {}', ['2: expected one JSON']],
+])('the wrong JSON %j has a problem on each wrong line', (text, starts) => {
+  expect(jsonIn(text).problems).toEqual(starts.map((start) => expect.stringContaining(start)));
+});
+
 const histories = [
   '{:process 0, :type :invoke, :f :write, :value [7 3]}\n{:process 0, :type :ok, :f :write}\n',
   '({:type :invoke, :f :txn, :value [[:append 5 1] [:r 6 nil]]}\n {:type :ok, :f :txn})',

@@ -36,7 +36,6 @@ test.each([
   ['with a byte-order mark', `\ufeff${plain}`],
   ['by PowerShell', little(`\ufeff${plain.replaceAll('\n', '\r\n')}`)],
   ['as UTF-16 with the high byte first', little(`\ufeff${plain}`).swap16()],
-  ['as UTF-16 without a mark', little(plain)],
   ['with carriage returns alone', plain.replaceAll('\n', '\r')],
   [
     'as JSON with tabs and trailing commas',
@@ -46,6 +45,10 @@ test.each([
   const { hash, out } = await ran('私の file.YAML', content);
   expect(hash).toBe((await ran('plain.yml', plain)).hash);
   expect(out).toContain('私の-file-7.msgpack');
+});
+
+test('saved as UTF-16 without a mark, a scenario is refused with the remedy', async () => {
+  expect((await ran('bare.yaml', little(plain))).hash).toContain('save the file as UTF-8');
 });
 
 test.each([

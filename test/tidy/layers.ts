@@ -14,7 +14,8 @@ export interface Layer {
 
 /** What protocols and invariants may call of the engine: assertions, copies, hashes, facts. */
 const pureNames =
-  'clone|pick|merged|deepFreeze|hex32|finish|exactText|isObject|ModuleError|vacuousBy';
+  'clone|pick|merged|deepFreeze|hex32|finish|exactText|isObject|isEqual|canonical|' +
+  'ModuleError|vacuousBy';
 const pure = new RegExp(`^(?:assert\\w*|\\w*[hH]ash\\w*|mix\\w*|runFact|${pureNames})$`);
 const contract = ['pure sim/engine'];
 const everything = ['sim', 'protocols', 'invariants'];
@@ -38,18 +39,22 @@ const sim = (names: string) =>
 
 /** The layers, from the bottom up. A folder that is not here may not exist. */
 export const layers: readonly Layer[] = [
-  { folder: 'sim/support/package', may: [] },
+  { folder: 'sim/support/package', may: [], packages: ['escape-string-regexp'] },
   { folder: 'sim/support/suggest', may: [], packages: ['fastest-levenshtein'], browser: true },
   { folder: 'sim/support/look', may: [], browser: true },
   { folder: 'sim/support/syntax', may: [], packages: ['acorn', 'acorn-walk'], browser: true },
-  { folder: 'sim/support/io', may: sim('suggest') },
+  {
+    folder: 'sim/support/io',
+    may: sim('suggest'),
+    packages: ['@exodus/bytes', 'escape-string-regexp'],
+  },
   { folder: 'sim/support/test-runner', may: sim('io') },
   { folder: 'sim/support/threads', may: sim('package io'), packages: ['tsx'] },
   { folder: 'sim/engine', may: [], packages: ['seedrandom'], browser: true },
   { folder: 'sim/support/values', may: ['sim/engine'], packages: ['zod'], browser: true },
   { folder: 'sim/faults', may: sim('values engine'), packages: ['zod'], browser: true },
   { folder: 'sim/reasons', may: sim('values engine'), browser: true },
-  { folder: 'sim/history', may: ['sim/engine'], browser: true },
+  { folder: 'sim/history', may: ['sim/engine'], browser: true, packages: ['jsonc-parser'] },
   { folder: 'protocols/common', may: contract, browser: true },
   { folder: 'protocols', may: ['protocols/common', ...contract], browser: true },
   {
@@ -70,7 +75,7 @@ export const layers: readonly Layer[] = [
   {
     folder: 'sim/programs/compose',
     may: sim('scenario engine io'),
-    packages: ['dockerfile-ast', 'unbash', 'yaml', 'zod'],
+    packages: ['dockerfile-ast', 'escape-string-regexp', 'unbash', 'which', 'yaml', 'zod'],
   },
   { folder: 'sim/programs/machine', may: ['type sim/scenario', 'sim/engine'] },
   {
@@ -81,6 +86,7 @@ export const layers: readonly Layer[] = [
       'acorn',
       'acorn-walk',
       'esbuild',
+      'escape-string-regexp',
       'istanbul-lib-coverage',
       'istanbul-lib-report',
       'istanbul-reports',
@@ -91,12 +97,13 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/programs/stand-ins',
-    may: ['sim/programs/node/observe.ts', 'sim/programs/node/bridge.ts'],
+    may: ['sim/programs/node/observe.ts', 'sim/programs/node/bridge.ts', 'sim/engine/equal.ts'],
     packages: [
       '@electric-sql/pglite',
       '@rgrove/parse-xml',
       'aedes',
       'bson',
+      'escape-string-regexp',
       'postal-mime',
       'smtp-server',
       'zod',
@@ -111,15 +118,20 @@ export const layers: readonly Layer[] = [
   {
     folder: 'sim/programs/stand-ins/postgres/host',
     may: sim('stand-ins machine node scenario engine io package'),
+    packages: ['which'],
   },
-  { folder: 'sim/programs/linux', may: sim('machine engine io'), packages: ['iced-x86'] },
+  {
+    folder: 'sim/programs/linux',
+    may: sim('machine engine io'),
+    packages: ['escape-string-regexp', 'iced-x86', 'which'],
+  },
   {
     folder: 'sim/programs/cluster',
     may: [
       ...sim('machine node linux stand-ins wire compose rules scenario values engine io'),
       'invariants',
     ],
-    packages: ['pg-types', 'zod'],
+    packages: ['escape-string-regexp', 'pg-types', 'zod'],
   },
   {
     folder: 'sim/programs/maelstrom',
@@ -149,7 +161,7 @@ export const layers: readonly Layer[] = [
   {
     folder: 'sim/trace',
     may: ['type sim/scenario', ...sim('history values engine')],
-    packages: ['@msgpack/msgpack', 'immer', 'yaml', 'zod'],
+    packages: ['@msgpack/msgpack', 'crc-32', 'immer', 'yaml', 'zod'],
   },
   {
     folder: 'sim/earlier',
@@ -254,7 +266,7 @@ export const layers: readonly Layer[] = [
   {
     folder: 'sim/cli',
     may: everything,
-    packages: ['commander', 'tinyglobby', 'tsx', 'yaml', 'zod'],
+    packages: ['commander', 'open', 'tinyglobby', 'tsx', 'yaml', 'zod'],
   },
   { folder: 'sim/frontends/action', may: ['sim/cli', 'sim/evidence', 'sim/support/package'] },
   {

@@ -32,7 +32,7 @@ const otherEntryPoints = [
   /^sim\/programs\/machine\/(?:disk|net)\/.*\.ts$/,
   /^sim\/programs\/machine\/differences\.ts$/,
   /^sim\/programs\/machine\/(?:call-order|clocks|gateway-page|harsh|part|restarts|short-text)\.ts$/,
-  /^sim\/engine\/simulator-bug\.ts$/,
+  /^sim\/engine\/(?:equal|simulator-bug)\.ts$/,
   /^sim\/programs\/stand-ins\/(?:host|real\/(?:bson|mysql-protocol)|s3\/address)\.ts$/,
   /^sim\/programs\/stand-ins\/postgres.*\/(?:messages|statements|texts)\.ts$/,
 ];

@@ -2,7 +2,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { traceDecoder, traceEncoder } from '../../sim/trace/file/codec.ts';
-import { crc32 } from '../../sim/trace/file/crc.ts';
 import { packEvent, type RecordedEvent } from '../../sim/trace/file/pack-event.ts';
 import { Cached, Packer } from '../../sim/trace/file/packer.ts';
 import { unpack } from '../../sim/trace/file/unpack.ts';
@@ -121,10 +120,4 @@ test('an event is written with every field of the format, whatever its texts (se
     expect(traceDecoder().decode(packer.take())).toEqual(eventWith('message', (part) => part));
   };
   fc.assert(fc.property(anyText, anyText, check), { seed: 5 });
-});
-
-test("the checksum of a long frame, which is zlib's, is that of its pieces by the table", () => {
-  const bytes = Uint8Array.from({ length: 100_003 }, (_, i) => (i * i) >> 3);
-  const pieces = crc32(bytes.subarray(50_001), crc32(bytes.subarray(0, 50_001), 7));
-  expect(crc32(bytes, 7)).toBe(pieces);
 });

@@ -1,8 +1,9 @@
 /** The operations that prove a wrong answer, for an object that returns to the same few states. */
+import { canonical } from '../../../sim/engine/index.ts';
 import type { History, Operation } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { type Weaken, stepsOf, weakenFully } from '../minimize.ts';
-import { type Model, canonical } from '../model.ts';
+import { type Model } from '../model.ts';
 import { plainKey } from '../plain-key.ts';
 import { decide } from './decide.ts';
 import { absent, endOf } from './first-wrong.ts';

@@ -1,6 +1,7 @@
 /** Accounts as in Jepsen's bank test: transfers, and reads of all balances. */
+import { canonical } from '../../../sim/engine/index.ts';
 import type { AccountsInput, AccountsOutput } from '../../../sim/history/index.ts';
-import { type Foreseen, type Judgement, type Model, canonical, show } from '../model.ts';
+import { type Foreseen, type Judgement, type Model, show } from '../model.ts';
 import {
   type Statement,
   type Transfer,

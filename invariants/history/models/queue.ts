@@ -1,6 +1,7 @@
 /** A first-in-first-out queue. */
+import { canonical } from '../../../sim/engine/index.ts';
 import type { QueueInput, QueueOutput, Value } from '../../../sim/history/index.ts';
-import { type Model, canonical, show } from '../model.ts';
+import { type Model, show } from '../model.ts';
 import { checkQueue } from '../rules/queue.ts';
 
 /** A FIFO queue. `dequeue` returns null exactly when it is empty, so null cannot be enqueued. */

@@ -1,6 +1,7 @@
 /** Registers: read, write and compare-and-swap, alone or one per key. */
+import { canonical } from '../../../sim/engine/index.ts';
 import type { RegisterInput, RegisterOutput, Value } from '../../../sim/history/index.ts';
-import { type Access, type Model, canonical, show, valueKey } from '../model.ts';
+import { type Access, type Model, show, valueKey } from '../model.ts';
 
 /** A register's value. It is boxed, because null is a valid value. */
 interface Held {

@@ -1,7 +1,8 @@
 /** A set of values with add, remove, contains and read. */
+import { canonical } from '../../../sim/engine/index.ts';
 import type { SetInput, SetOutput, Value } from '../../../sim/history/index.ts';
 import { showList } from '../explain.ts';
-import { type Model, canonical, show, valueKey } from '../model.ts';
+import { type Model, show, valueKey } from '../model.ts';
 import { checkGrowingSet } from '../rules/set.ts';
 
 /** The elements as sorted canonical texts. */

@@ -1,6 +1,7 @@
 /** Transactions executed one at a time: reads, writes and appends over many keys. */
+import { canonical } from '../../../sim/engine/index.ts';
 import type { TransactionInput, TransactionOutput, Value } from '../../../sim/history/index.ts';
-import { type Model, canonical } from '../model.ts';
+import { type Model } from '../model.ts';
 
 type Store = { readonly [key: string]: Value };
 

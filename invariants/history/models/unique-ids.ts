@@ -1,6 +1,7 @@
 /** A generator of unique identifiers. */
+import { canonical } from '../../../sim/engine/index.ts';
 import type { UniqueIdsInput, Value } from '../../../sim/history/index.ts';
-import { type Model, canonical, show } from '../model.ts';
+import { type Model, show } from '../model.ts';
 
 /** Each identifier is checked separately. Its state is whether it has been issued. */
 export function uniqueIds(): Model<boolean, UniqueIdsInput, Value> {

@@ -1,6 +1,7 @@
 /** A queue that returns its elements in any order. */
+import { canonical } from '../../../sim/engine/index.ts';
 import type { QueueInput, QueueOutput, Value } from '../../../sim/history/index.ts';
-import { type Foreseen, type Foresight, type Model, canonical } from '../model.ts';
+import { type Foreseen, type Foresight, type Model } from '../model.ts';
 import { checkUnorderedQueue } from '../rules/queue.ts';
 import { queueWords } from './queue.ts';
 

@@ -1,4 +1,5 @@
 /** Names one wrong answer of any object. */
+import { canonical } from '../../../sim/engine/index.ts';
 import type { History, Operation } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { findUndelivered, unexpectedElements, wrongElements } from '../eventual/elements.ts';
@@ -6,7 +7,7 @@ import type { Finding } from '../eventual/finding.ts';
 import { findWrongTotal } from '../eventual/sums.ts';
 import { label, clientText } from '../explain.ts';
 import { asInfo } from '../minimize.ts';
-import { type Model, canonical, show } from '../model.ts';
+import { type Model, show } from '../model.ts';
 import { type Counterexample, ONLY_VERDICT } from '../result.ts';
 import { checkSession } from '../session.ts';
 import { APPLIED_TWICE, LOST_WRITE, STALE_READ, SUM_TOO_HIGH, named } from './anomaly.ts';

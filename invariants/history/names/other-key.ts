@@ -1,8 +1,9 @@
 /** An invented value is often one that belongs to another key, which is the whole diagnosis. */
+import { canonical } from '../../../sim/engine/index.ts';
 import type { History, MicroOperation, Operation, Value } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { clientText } from '../explain.ts';
-import { canonical, show } from '../model.ts';
+import { show } from '../model.ts';
 import { INVENTED_VALUE, type Anomaly } from './anomaly.ts';
 
 type KeyedValue = readonly [key: string | undefined, value: Value];

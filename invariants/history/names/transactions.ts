@@ -1,8 +1,9 @@
 /** Plain names for the anomalies of Adya and Elle. */
+import { canonical } from '../../../sim/engine/index.ts';
 import type { MicroOperation, Operation, TransactionInput } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { label, clientText } from '../explain.ts';
-import { canonical, show } from '../model.ts';
+import { show } from '../model.ts';
 import type { Counterexample } from '../result.ts';
 import { APPLIED_TWICE, DIRTY_READ, FUTURE_READ, INVENTED_VALUE } from './anomaly.ts';
 import {

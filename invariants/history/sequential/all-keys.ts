@@ -1,8 +1,9 @@
 /** Sequential consistency is not local, so its search needs one model of all keys. */
+import { canonical } from '../../../sim/engine/index.ts';
 import type { History } from '../../../sim/history/index.ts';
 import { item } from '../arrays.ts';
 import { foresee } from '../linearizable/partition.ts';
-import { type Foreseen, type Foresight, type Model, canonical } from '../model.ts';
+import { type Foreseen, type Foresight, type Model } from '../model.ts';
 
 /** The state of each key that an operation has touched. */
 type ByKey = Readonly<Record<string, unknown>>;

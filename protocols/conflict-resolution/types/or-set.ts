@@ -1,5 +1,5 @@
 /** Observed-remove set without tombstones (Bieniusa et al., 2012): an add wins over a remove. */
-import { canonicalText } from './canonical.ts';
+import { canonical } from '../../../sim/engine/index.ts';
 import { dotOf, emptyStore, mergeStores, storeOf, type DotStore } from './dots.ts';
 import type { ReplicatedType } from './type.ts';
 
@@ -8,8 +8,8 @@ export const orSet: ReplicatedType<DotStore> = {
   initial: emptyStore,
   update({ dots }, { type, value = null }, { node, counter }) {
     const dot = dotOf(node, counter);
-    const element = canonicalText(value);
-    const same = Object.keys(dots).filter((other) => canonicalText(dots[other]) === element);
+    const element = canonical(value);
+    const same = Object.keys(dots).filter((other) => canonical(dots[other]) === element);
     switch (type) {
       case 'put':
         return storeOf({ [dot]: value }, [...same, dot]);
@@ -23,7 +23,7 @@ export const orSet: ReplicatedType<DotStore> = {
   },
   merge: mergeStores,
   value({ dots }) {
-    const elements = new Map(Object.values(dots).map((value) => [canonicalText(value), value]));
+    const elements = new Map(Object.values(dots).map((value) => [canonical(value), value]));
     return [...elements].toSorted(([a], [b]) => (a < b ? -1 : 1)).map(([, value]) => value);
   },
 };

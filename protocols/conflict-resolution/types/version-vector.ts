@@ -4,8 +4,8 @@
  * writes again. Vectors count clients: if they counted servers, a write could appear to have seen
  * versions that its client had not.
  */
+import { canonical } from '../../../sim/engine/index.ts';
 import type { Plain } from '../../../sim/engine/index.ts';
-import { canonicalText } from './canonical.ts';
 import { includes, increment, join, zero, type Vector } from '../vectors.ts';
 import type { ReplicatedType, Stamp } from './type.ts';
 
@@ -37,7 +37,7 @@ export function versionVectors(
           return includes(vector, rival.vector) && i < j;
         }),
       );
-      return kept.toSorted((a, b) => (canonicalText(a) < canonicalText(b) ? -1 : 1));
+      return kept.toSorted((a, b) => (canonical(a) < canonical(b) ? -1 : 1));
     },
     value: (state) => readSiblings(state.map(({ value }) => value)),
     contextOf: (state) => state.reduce((all, { vector }) => join(all, vector), zero),
@@ -47,5 +47,5 @@ export function versionVectors(
 /** A single version reads as its value. Several read as a list, in the same order everywhere. */
 export function readSiblings(values: readonly Plain[]): Plain {
   if (values.length <= 1) return values[0] ?? null;
-  return values.toSorted((a, b) => (canonicalText(a) < canonicalText(b) ? -1 : 1));
+  return values.toSorted((a, b) => (canonical(a) < canonical(b) ? -1 : 1));
 }

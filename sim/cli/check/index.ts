@@ -66,7 +66,7 @@ const help = helpAfterOptions({
     'The formats are edn (Jepsen, Maelstrom, Knossos and Elle), jepsen-json (the same as ' +
       "JSON), jepsen-log (Jepsen's history.txt and jepsen.log), etcd-log (as in Porcupine's " +
       'tests) and json-lines (one operation per line, as in the counterexamples of --json). ' +
-      'Files must be UTF-8 or UTF-16, and at most 128 MB.',
+      'Files must be UTF-8, or UTF-16 with a byte-order mark, and at most 128 MB.',
   ],
   exitCodes: {
     0: 'every history is valid',

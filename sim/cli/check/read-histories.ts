@@ -40,6 +40,9 @@ function textOf(file: string, io: Io): string {
   try {
     return decodeText(bytes, { fatal: true });
   } catch {
-    throw new UsageError(`${file} is not a text file: expected a history in UTF-8 or UTF-16`);
+    throw new UsageError(
+      `${file} is not a text file: expected a history in UTF-8, ` +
+        'or in UTF-16 with a byte-order mark',
+    );
   }
 }

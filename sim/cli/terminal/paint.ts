@@ -3,12 +3,12 @@ import { styleText } from 'node:util';
 import type { Paint } from '../../support/io/index.ts';
 import type { Io } from './io.ts';
 
-/**
- * Precedence: `color` (from --color or --no-color), FORCE_COLOR, NO_COLOR, and whether the output
- * is a terminal.
- */
+/** `color` is from --color or --no-color. Without it Node decides, whose output is beside ours. */
 export function paintFor({ env, out }: Io, color: boolean | undefined): Paint {
-  const isColored = color ?? byEnvironment(env) ?? (out.isTty && env['TERM'] !== 'dumb');
+  const isColored =
+    color ??
+    ((out.isTty || env['FORCE_COLOR'] !== undefined) &&
+      process.getBuiltinModule('node:tty').WriteStream.prototype.hasColors(env));
   const paint = (format: Parameters<typeof styleText>[0]) => (text: string) =>
     isColored ? styleText(format, text, { validateStream: false }) : text;
   // These terminals cannot display the Unicode symbols.
@@ -23,12 +23,4 @@ export function paintFor({ env, out }: Io, color: boolean | undefined): Paint {
     no: isPlain ? 'x' : '✗',
     open: isPlain ? '?' : '○',
   };
-}
-
-/** Follows Node's own rules, because Node's output appears beside ours. */
-function byEnvironment(env: Io['env']): boolean | undefined {
-  const force = env['FORCE_COLOR'];
-  if (force !== undefined) return ['', '1', 'true', '2', '3'].includes(force);
-  // https://no-color.org: set, and not empty.
-  return (env['NO_COLOR'] ?? '') === '' ? undefined : false;
 }

@@ -1,7 +1,6 @@
 /** Serves the viewer on loopback, and notifies the browser when a trace changes. */
 import { createReadStream, statSync, unwatchFile, watchFile } from 'node:fs';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
-import { spawn } from 'node:child_process';
 import { basename } from 'node:path';
 import { pageOf, type PageSource, type SiteFile } from '../../report/viewer/index.ts';
 import { ExitCode, UsageError, type Session } from '../terminal/index.ts';
@@ -87,7 +86,7 @@ function listen(flags: ViewFlags, { io }: Session, reply: Answer): Promise<ExitC
       io.progress?.end();
       io.print(`${url}\n`);
       io.note('press Ctrl-C to stop the server\n');
-      if (flags.open && io.out.isTty && io.env['CI'] === undefined) open(url);
+      if (flags.open && io.out.isTty && io.env['CI'] === undefined) void openBrowser(url);
     });
     io.onInterrupt(() => {
       server.close();
@@ -167,11 +166,9 @@ function portOf({ port }: ViewFlags): number {
   throw new UsageError(`--port ${port}: expected a number from 0 to 65535`);
 }
 
-/** Opens the default browser, and ignores failure. */
-function open(url: string): void {
-  const command =
-    process.platform === 'darwin' ? 'open' : process.platform === 'win32' ? 'explorer' : 'xdg-open';
-  spawn(command, [url], { stdio: 'ignore', detached: true })
-    .on('error', () => {})
-    .unref();
+/** A failure needs no message, because the address has been printed. */
+async function openBrowser(url: string): Promise<void> {
+  const { default: open } = await import('open');
+  const browser = await open(url).catch(() => null);
+  browser?.on('error', () => {});
 }

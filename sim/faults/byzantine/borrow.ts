@@ -2,12 +2,13 @@
  * Makes lies of true messages, from this run or from another. The class itself has computed their
  * digests, so each lie is wrong in one thing only. All messages here are flat.
  */
+import { isEqual } from '../../engine/index.ts';
 import { hasEvidence } from './claims.ts';
 import { isListedStamp, isRecord } from './flat.ts';
 import { holdsSignature, signatureOf, type Part } from './parts.ts';
 import { signedAs, withSignature, type Forger } from './rewrite.ts';
 import { kindOf, pathText, without, type Omission } from './shapes.ts';
-import { isEqual, isPosition, isSignature, ownName } from './structure.ts';
+import { isPosition, isSignature, ownName } from './structure.ts';
 
 /** Returns the quoted parts that take the place of some others, which are side by side. */
 type Replace = (parts: readonly Part[], path: string) => readonly unknown[];

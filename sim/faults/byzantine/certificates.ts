@@ -2,10 +2,11 @@
  * Learns what the certificates in a class's messages prove: which votes they hold, and which fields
  * of the message repeat those of the votes. All messages here are flat.
  */
+import { isEqual } from '../../engine/index.ts';
 import { isRecord } from './flat.ts';
 import { holdsSignature, signatureOf, type Part } from './parts.ts';
 import { kindOf } from './shapes.ts';
-import { isEqual, isSignature, isTypeField, ownName } from './structure.ts';
+import { isSignature, isTypeField, ownName } from './structure.ts';
 
 type Path = readonly string[];
 

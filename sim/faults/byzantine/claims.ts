@@ -1,12 +1,12 @@
 /**
  * What an attacker may claim instead of the truth. All of it follows from the shapes of messages.
  */
-import { signAs, type AnyMessage } from '../../engine/index.ts';
+import { isEqual, signAs, type AnyMessage } from '../../engine/index.ts';
 import { adversaryOf } from './adversary.ts';
 import { damaged } from './invent.ts';
 import { holdsSignature, isPart, mentions, partsIn, signatureOf, type Part } from './parts.ts';
 import { FLAWS, rewritten, signedAs, type Claim, type Forger } from './rewrite.ts';
-import { isEqual, isPosition, isSignature, isTypeField } from './structure.ts';
+import { isPosition, isSignature, isTypeField } from './structure.ts';
 
 type Edit = Claim['edit'];
 type MakeClaim = (forger: Forger, part: Part) => Omit<Claim, 'flaw'> | null;

@@ -1,13 +1,13 @@
 /** The inputs of a lie: one message, its sender and receiver, and the messages seen earlier. */
 import type { AnyMessage, Payload, PendingEvent, Plain, World } from '../../engine/index.ts';
-import { EventKind, signAs } from '../../engine/index.ts';
+import { isEqual, EventKind, signAs } from '../../engine/index.ts';
 import type { Alteration } from '../fault.ts';
 import type { ByzantineAdversary, OwnLieContext } from './state.ts';
 import { flattened, nested } from './flat.ts';
 import type { Labels } from './labels.ts';
 import type { Seen } from './memory.ts';
 import type { Part } from './parts.ts';
-import { isEqual, leavesOf, typeOf, valueAt, withContentOf } from './structure.ts';
+import { leavesOf, typeOf, valueAt, withContentOf } from './structure.ts';
 import type { Field, Scalar } from './structure.ts';
 
 export class LieContext {

@@ -2,8 +2,14 @@
  * Which fields of a message a Byzantine node changed. They are logged and not added to the fault's
  * result, because that result is part of the run's hash and stored traces must still replay.
  */
-import { isObject, type FaultAction, type Payload, type World } from '../../engine/index.ts';
-import { isEqual, isSeal, typeOf } from './structure.ts';
+import {
+  isEqual,
+  isObject,
+  type FaultAction,
+  type Payload,
+  type World,
+} from '../../engine/index.ts';
+import { isSeal, typeOf } from './structure.ts';
 
 const EVENT = 'message_forged';
 const MOST_FIELDS = 3;

@@ -1,5 +1,11 @@
 /** Performs one lie: finds a message in flight by its name and alters it. */
-import { contentHash, describeMessage, EventKind, eventIdentity } from '../../engine/index.ts';
+import {
+  isEqual,
+  contentHash,
+  describeMessage,
+  EventKind,
+  eventIdentity,
+} from '../../engine/index.ts';
 import { eventLabel, eventStem, findPending, noteHit } from '../../engine/index.ts';
 import { BORROWED_LIE, MALFORMED_LIE } from '../../engine/index.ts';
 import type { AnyMessage, Payload, PendingEvent, World } from '../../engine/index.ts';
@@ -11,7 +17,7 @@ import { logForgery } from './forged.ts';
 import { delay, type ByzantineAdversary } from './state.ts';
 import { resigned, withoutGuessedTags } from './signatures.ts';
 import { signedForReceiver, slotsIn, type Signer } from './signing.ts';
-import { isAlterable, isEqual, isSignature, typeOf, valueAt, withValue } from './structure.ts';
+import { isAlterable, isSignature, typeOf, valueAt, withValue } from './structure.ts';
 
 /**
  * Marks the sender as Byzantine. Does nothing if the message is not in flight or would not change.

@@ -1,6 +1,6 @@
 /** The parts of the messages that the adversary has seen, indexed by their shape. */
-import { isForkable, type Signature, type World } from '../../engine/index.ts';
-import { isEqual, isSignature } from './structure.ts';
+import { isEqual, isForkable, type Signature, type World } from '../../engine/index.ts';
+import { isSignature } from './structure.ts';
 
 export type Part = Readonly<Record<string, unknown>>;
 

@@ -1,9 +1,9 @@
 /** Lies that only a search uses. They match earlier messages, so a receiver may accept them. */
-import { EventKind, type Answer, type Plain } from '../../engine/index.ts';
+import { isEqual, EventKind, type Answer, type Plain } from '../../engine/index.ts';
 import type { Alteration } from '../fault.ts';
 import type { LieContext } from './context.ts';
 import { asOwnMessage } from './wrong-role.ts';
-import { isEqual, isPosition, typeOf, valueAt, withValue } from './structure.ts';
+import { isPosition, typeOf, valueAt, withValue } from './structure.ts';
 
 const RESULT = 'response.value';
 

@@ -2,10 +2,10 @@
  * Lies built from signed parts of messages that the adversary has seen. Every signature in them is
  * real, so only a receiver that checks what was signed, by whom and how often can tell.
  */
-import { EventKind, type Payload, type Plain } from '../../engine/index.ts';
+import { isEqual, EventKind, type Payload, type Plain } from '../../engine/index.ts';
 import type { Alteration } from '../fault.ts';
 import type { LieContext } from './context.ts';
-import { isEqual, isSignature, listsOf, typeOf, withValue } from './structure.ts';
+import { isSignature, listsOf, typeOf, withValue } from './structure.ts';
 
 type Part = Readonly<Record<string, unknown>>;
 

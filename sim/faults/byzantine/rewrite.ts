@@ -2,12 +2,13 @@
  * Changes what a message claims, throughout the message. The parts of others no longer fit: true
  * evidence replaces them if there is any, and a flaw otherwise. `signing.ts` signs the result.
  */
+import { isEqual } from '../../engine/index.ts';
 import type { Signature } from '../../engine/index.ts';
 import { isListedStamp } from './flat.ts';
 import type { Labels } from './labels.ts';
 import { holdsSignature, isPart, isRequest, signatureOf } from './parts.ts';
 import type { Part, SeenParts } from './parts.ts';
-import { isEqual, isSeal, isSignature, isTypeField } from './structure.ts';
+import { isSeal, isSignature, isTypeField } from './structure.ts';
 
 /** Each gets past a receiver that omits one check, so a message has only one of them. */
 export const FLAWS = [

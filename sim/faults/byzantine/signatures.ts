@@ -5,10 +5,10 @@
  * This infers the signed content from the message's fields, which serves a receiver that verifies
  * only later. `signing.ts` then corrects whatever the receiver would reject now.
  */
-import { finish, isMapping, mix, signAs } from '../../engine/index.ts';
+import { isEqual, finish, isMapping, mix, signAs } from '../../engine/index.ts';
 import type { Plain, Signature, World } from '../../engine/index.ts';
 import type { Memory } from './memory.ts';
-import { isEqual, isSeal, isSignature, valueAt } from './structure.ts';
+import { isSeal, isSignature, valueAt } from './structure.ts';
 
 /** A tag that verifies nothing, and that a lie keeps as it is. */
 export const INVALID_TAG = -1;

@@ -104,15 +104,6 @@ export function withContentOf<T extends object>(
   return mixed as T;
 }
 
-export function isEqual(a: unknown, b: unknown): boolean {
-  if (a === b) return true;
-  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
-  const [one, other] = [a, b] as [Record<string, unknown>, Record<string, unknown>];
-  const keys = Object.keys(a);
-  if (keys.length !== Object.keys(b).length || Array.isArray(a) !== Array.isArray(b)) return false;
-  return keys.every((key) => Object.hasOwn(b, key) && isEqual(one[key], other[key]));
-}
-
 /** `{ signer, tag }`: what effects.sign gives. */
 export function isSignature(value: unknown): value is { signer: string; tag: number } {
   if (typeof value !== 'object' || value === null) return false;

@@ -1,5 +1,6 @@
 /** A parser for EDN, the notation of Jepsen's histories (github.com/edn-format/edn). */
-import { toJson, type Value } from '../index.ts';
+import { canonical } from '../../engine/index.ts';
+import { type Value } from '../index.ts';
 import { exactNumber } from './numbers.ts';
 import { DEEPEST } from './problem.ts';
 
@@ -127,7 +128,7 @@ class Reader {
       if (this.peek() === '') throw this.error(`} to close the { of line ${line}`);
       const key = this.value();
       if (this.peek() === '}') throw new EdnError(line, 'a map has a key without a value');
-      const name = typeof key === 'string' ? key : toJson(key, true);
+      const name = typeof key === 'string' ? key : canonical(key);
       if (Object.hasOwn(map, name)) throw new EdnError(line, 'a map has a key twice');
       if (name === '__proto__') Object.defineProperty(map, name, { value: null, ...ordinary });
       map[name] = this.value();
@@ -138,7 +139,7 @@ class Reader {
 
   /** Sorts the elements, because equal sets may be written in different orders. */
   private set(): Value {
-    const elements = new Map(this.sequence('{').map((each) => [toJson(each, true), each]));
+    const elements = new Map(this.sequence('{').map((each) => [canonical(each), each]));
     const order = [...elements].sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
     return { '#set': order.map(([, element]) => element) };
   }

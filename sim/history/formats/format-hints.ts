@@ -20,6 +20,7 @@ const LOOKED_AT = 1000;
 /** A hint to append to an error message, or '' if none applies. */
 export function formatHint(text: string): string {
   const start = text.slice(0, LOOKED_AT);
+  if (start.includes('\0')) return ': found a zero byte, save the file as UTF-8';
   const bare = start.replaceAll(/"(?:[^"\\]|\\.)*"/g, '""');
   const isJson = /^\s*[[{]/.test(bare);
   const found = (isJson ? jsonHints : textHints).find(([pattern]) =>

@@ -1,5 +1,6 @@
 /** Maps each object's operations in a log (`:f :cas, :value [1 2]`) to vocabulary.ts. */
-import { toJson, type Value } from '../index.ts';
+import { canonical } from '../../engine/index.ts';
+import { type Value } from '../index.ts';
 import { elementsOf } from './values.ts';
 
 /** Returns what was expected instead of a value, or null if the value is valid. */
@@ -85,7 +86,7 @@ const fieldsOf = (value: Value): Readonly<Record<string, Value>> =>
   typeof value !== 'object' || value === null || Array.isArray(value)
     ? {}
     : Object.fromEntries(Object.entries(value).map(([name, of]) => [name.replace(/^:/, ''), of]));
-const asText = (value: Value): string => (typeof value === 'string' ? value : toJson(value, true));
+const asText = (value: Value): string => (typeof value === 'string' ? value : canonical(value));
 
 const bank: ObjectOperations = {
   transfer: {

@@ -1,8 +1,9 @@
 /** Interprets the operations of non-transactional objects. */
+import { isEqual } from '../../engine/index.ts';
 import { toJson, type Value } from '../index.ts';
 import type { LogEvent, Interpret } from './pairing.ts';
 import type { Problem } from './problem.ts';
-import { isNil, isSame } from './values.ts';
+import { isNil } from './values.ts';
 import type { ObjectOperations } from './object-operations.ts';
 
 type Expect = Parameters<Interpret>[2];
@@ -82,7 +83,7 @@ function givenValue(
   }
   // An add may complete with a boolean that says whether it changed anything.
   const isAnswer = typeof reported === 'boolean' && typeof given !== 'boolean';
-  if (isDone && !isNil(reported) && !isAnswer && !isSame(given, reported)) {
+  if (isDone && !isNil(reported) && !isAnswer && !isEqual(given, reported)) {
     const found = toJson(reported);
     const expected = `the value that it was invoked with, ${toJson(given)}, not ${found}`;
     expect(completed, expected);

@@ -1,7 +1,8 @@
 /** Reads the transactions of Elle and Knossos, whose `:value` is a list of steps. */
+import { isEqual } from '../../engine/index.ts';
 import { toJson, type MicroOperation } from '../index.ts';
 import type { LogEvent, Interpret } from './pairing.ts';
-import { isNil, isSame, microOperations } from './values.ts';
+import { isNil, microOperations } from './values.ts';
 
 /** What a model's transactions may consist of. */
 const stepsOf: Readonly<Record<string, { readonly may: string; readonly what: string }>> = {
@@ -57,7 +58,7 @@ export function agree(
     ops.every(([f, key, value], place) => {
       const [itsF, itsKey, its] = reported[place] ?? [];
       return (
-        f === itsF && key === itsKey && (f === 'r' || value === null || isSame(value, its ?? null))
+        f === itsF && key === itsKey && (f === 'r' || value === null || isEqual(value, its ?? null))
       );
     })
   );

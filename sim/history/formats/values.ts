@@ -1,17 +1,13 @@
 /** Classifies and compares the values in a log. */
-import { toJson, type MicroOperation, type Value } from '../index.ts';
+import { canonical } from '../../engine/index.ts';
+import { type MicroOperation, type Value } from '../index.ts';
 
 export const isNil = (value: unknown): value is null | undefined =>
   value === undefined || value === null;
 
-export function isSame(a: Value, b: Value): boolean {
-  if (a === b) return true;
-  return typeof a === 'object' && typeof b === 'object' && toJson(a, true) === toJson(b, true);
-}
-
 /** A value as a name: strings unchanged, anything else as JSON. */
 export function valueName(value: Value): string {
-  return typeof value === 'string' ? value : toJson(value, true);
+  return typeof value === 'string' ? value : canonical(value);
 }
 
 /** The elements of a list or a set; null for anything else. */

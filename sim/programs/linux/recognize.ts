@@ -1,6 +1,7 @@
 /** Tells the programs for the simulated Node.js from those that need the model of Linux. */
 import { accessSync, closeSync, constants, openSync, readSync, statSync } from 'node:fs';
-import { delimiter, extname, isAbsolute, join, resolve } from 'node:path';
+import { delimiter, dirname, extname, isAbsolute, resolve } from 'node:path';
+import which from 'which';
 
 const JAVASCRIPT = /^\.(?:[cm]?[jt]sx?|json)$/;
 const HEAD_SIZE = 65_536;
@@ -29,15 +30,22 @@ export function isExecutable(path: string): boolean {
 }
 
 export const hostPath = (): string[] =>
-  (process.env['PATH'] ?? '').split(delimiter).filter(isAbsolute);
+  (process.env['PATH'] ?? '')
+    .split(delimiter)
+    .filter(isAbsolute)
+    .map((folder) => resolve(folder));
 
-export const folderWith = (command: string, folders: readonly string[]): string | undefined =>
-  folders.find((folder) => isExecutable(join(folder, command)));
+/** The first of these folders that has the command. */
+export function folderWith(command: string, folders: readonly string[]): string | undefined {
+  const found = which.sync(command, { path: folders.join(delimiter), nothrow: true });
+  return found !== null && isAbsolute(found) ? dirname(found) : undefined;
+}
 
 /** A name with a slash is relative to `folder`. Servers often lie outside a user's `PATH`. */
 export function installedCommand(name: string, folder: string): string | undefined {
-  const folders = name.includes('/') ? [folder] : [...hostPath(), '/usr/local/sbin', '/usr/sbin'];
-  return folders.map((one) => resolve(one, name)).find(isExecutable);
+  const path = [...hostPath(), '/usr/local/sbin', '/usr/sbin'].join(delimiter);
+  const command = name.includes('/') ? resolve(folder, name) : name;
+  return which.sync(command, { path, nothrow: true }) ?? undefined;
 }
 
 /** `problems.ts` explains why one that is for Linux cannot run. */

@@ -1,6 +1,6 @@
 /** A process as its place in the tree of known steps. What really runs is only a cache. */
 import { ByteOrder } from './byte-order.ts';
-import { finish, hashPlain, mix, mixNumber } from '../../engine/index.ts';
+import { isEqual, finish, hashPlain, mix, mixNumber } from '../../engine/index.ts';
 import type { HostPlan } from './harsh.ts';
 import type { Copyable, ProcessOptions } from './process.ts';
 import { wayTo, type Step } from './steps.ts';
@@ -81,23 +81,12 @@ export function emptyTick(nameOf: NameOf): Tick {
 export function hasCause(tick: Tick, input: Input, moment: Moment): boolean {
   if (tick.moment.survives !== moment.survives) return false;
   const { wall, steady, diskError, dns, failpoints } = tick.moment;
-  const isSameTime = steady === moment.steady && wall === moment.wall && isSame(dns, moment.dns);
-  const isSameDisk = diskError === moment.diskError && isSame(failpoints, moment.failpoints);
+  const isSameTime = steady === moment.steady && wall === moment.wall && isEqual(dns, moment.dns);
+  const isSameDisk = diskError === moment.diskError && isEqual(failpoints, moment.failpoints);
   const isSameSpeed =
     tick.moment.isStorageSlow === moment.isStorageSlow &&
     tick.moment.hasEarlierFaults === moment.hasEarlierFaults &&
-    isSame(tick.moment.slowSyncs, moment.slowSyncs);
+    isEqual(tick.moment.slowSyncs, moment.slowSyncs);
   const isSameDrift = tick.moment.drift === moment.drift;
-  return isSameTime && isSameDrift && isSameDisk && isSameSpeed && isSame(tick.input, input);
-}
-
-/** Deep equality of plain data. */
-function isSame(a: unknown, b: unknown): boolean {
-  if (a === b) return true;
-  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
-  if (Array.isArray(a) !== Array.isArray(b)) return false;
-  const keys = Object.keys(a);
-  if (keys.length !== Object.keys(b).length) return false;
-  const [first, second] = [a as Record<string, unknown>, b as Record<string, unknown>];
-  return keys.every((key) => key in second && isSame(first[key], second[key]));
+  return isSameTime && isSameDrift && isSameDisk && isSameSpeed && isEqual(tick.input, input);
 }

@@ -85,7 +85,7 @@ function parse(text: string, file: string): Source {
   const junk = firstInvalidCharacter(lines);
   if (junk !== null)
     return only(
-      'expected YAML in UTF-8 or UTF-16, found a control character or another encoding: ' +
+      'expected YAML in UTF-8, found a control character or another encoding: ' +
         'is this a YAML file? Then save the file as UTF-8',
       ...junk,
     );

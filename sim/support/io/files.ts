@@ -2,6 +2,7 @@
 import { closeSync, existsSync, fstatSync, lstatSync, mkdirSync, openSync } from 'node:fs';
 import { readdirSync, readFileSync, readSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js';
 import { nearest } from '../suggest/index.ts';
 import { UsageError } from './exit.ts';
 
@@ -34,16 +35,12 @@ export function readBytes(
 }
 
 /**
- * Decodes a file and normalizes its line endings. It is UTF-16 if it has a byte-order mark or a
- * zero byte in its first character, otherwise UTF-8. Invalid bytes become U+FFFD, or throw if
- * `fatal` is set.
+ * Decodes a file and normalizes its line endings. It is UTF-8 unless a byte-order mark says
+ * otherwise. Invalid bytes become U+FFFD, or throw if `fatal` is set.
  */
 export function decodeText(bytes: Uint8Array, { fatal = false } = {}): string {
-  const [first, second] = bytes;
-  const isLittle = (first === 0xff && second === 0xfe) || (first !== 0 && second === 0);
-  const isBig = (first === 0xfe && second === 0xff) || (first === 0 && second !== 0);
-  const encoding = isLittle ? 'utf-16le' : isBig ? 'utf-16be' : 'utf-8';
-  return new TextDecoder(encoding, { fatal }).decode(bytes).replaceAll(/\r\n?/g, '\n');
+  const decoder = new TextDecoder(getBOMEncoding(bytes) ?? 'utf-8', { fatal });
+  return decoder.decode(bytes).replaceAll(/\r\n?/g, '\n');
 }
 
 /** The first bytes of a plain file; null for anything that cannot be read twice, or at all. */

@@ -1,4 +1,5 @@
 /** Hides the values of env files, and passwords in URLs, in text that Schism shows or shares. */
+import escapeRegExp from 'escape-string-regexp';
 
 const MASK = '***';
 const SENSITIVE = /pass|pwd|secret|token|key|salt|credential|private|auth|dsn/i;
@@ -181,7 +182,7 @@ export function secretMask(
 
 /** A short secret is masked only as a whole word, and digits not where JSON has a number. */
 export function patternOf(secret: string): string {
-  const escaped = secret.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&');
+  const escaped = escapeRegExp(secret);
   if (/^\d+$/.test(secret)) return String.raw`(?<![\w.]|(?:":|[[,])\s{0,40})${escaped}(?!\w)`;
   return secret.length < 8 ? String.raw`(?<!\w)${escaped}(?!\w)` : escaped;
 }

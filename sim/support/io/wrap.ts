@@ -1,4 +1,5 @@
 /** Folds long lines at a space, under their own column. */
+import { stripVTControlCharacters } from 'node:util';
 import { maskSecrets } from './secrets.ts';
 import type { Style } from './style.ts';
 
@@ -9,8 +10,7 @@ export function widthOf({ io }: Pick<Style, 'io'>): number {
 
 /** `text` after `lead`, with a hanging indent. A word that is too long stays whole. */
 export function wrapped(lead: string, text: string, width: number): string {
-  // oxlint-disable-next-line no-control-regex -- colours take no room
-  const lengthOf = (part: string): number => part.replaceAll(/\u001b\[\d+m/g, '').length;
+  const lengthOf = (part: string): number => stripVTControlCharacters(part).length;
   const indent = lengthOf(lead);
   const rows = text.split('\n').flatMap((paragraph) => {
     if (indent + lengthOf(paragraph) <= width) return [paragraph];

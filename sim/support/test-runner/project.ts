@@ -1,6 +1,7 @@
 /** What a project declares and has installed. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { decodeText } from '../io/index.ts';
 
 export interface Manifest {
   readonly type?: string;
@@ -13,8 +14,8 @@ export interface Manifest {
 /** Empty if the folder has no readable package.json. */
 export function readManifest(folder: string): Manifest {
   try {
-    const text = readFileSync(join(folder, 'package.json'), 'utf8');
-    return { ...(JSON.parse(text.replace(/^\uFEFF/, '')) as Manifest) };
+    const text = decodeText(readFileSync(join(folder, 'package.json')));
+    return { ...(JSON.parse(text) as Manifest) };
   } catch {
     return {};
   }

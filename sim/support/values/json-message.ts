@@ -1,5 +1,6 @@
 /** A JSON message as its type and its fields: `AppendEntries term=3 prevLogIndex=2`. */
 import { isMapping } from '../../engine/index.ts';
+import { parseJson } from './json.ts';
 
 export interface JsonMessage {
   /** '' if no field names it. */
@@ -23,13 +24,9 @@ const DEEPEST = 6;
 
 /** Marks an integer that a JavaScript number cannot hold, such as a time in nanoseconds. */
 const EXACT = '\uE000';
-const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 
 /** As `JSON.parse`, but `jsonMessage` gets all digits of a long integer. */
-export function parseExactly(text: string): unknown {
-  const exact = (token: string) => (/^-?\d{16,}$/.test(token) ? `"${EXACT}${token}"` : token);
-  return JSON.parse(/\d{16}/.test(text) ? text.replaceAll(TOKEN, exact) : text);
-}
+export const parseExactly = (text: string): unknown => parseJson(text, EXACT);
 
 /** Null unless the text is a JSON object, or a list that begins with a type. */
 export function readJsonMessage(text: string): JsonMessage | null {

@@ -1,5 +1,5 @@
 /** The container of a trace: a magic number, then frames, each with its length and its checksum. */
-import { crc32 } from './crc.ts';
+import crc32 from 'crc-32';
 
 /** As in PNG: a byte above 127, a name, and line endings that a text-mode copy would change. */
 export const magic = Uint8Array.of(0x89, 0x53, 0x43, 0x48, 0x0d, 0x0a, 0x1a, 0x0a);
@@ -32,5 +32,6 @@ export function frame(type: number, payload: Uint8Array): Uint8Array {
 
 /** The CRC-32 over type, length and payload of the frame that lies in [from, to). */
 export function checksum(bytes: Uint8Array, from: number, to: number): number {
-  return crc32(bytes.subarray(from + frameHead, to), crc32(bytes.subarray(from, from + 5), 0));
+  const ofHead = crc32.buf(bytes.subarray(from, from + 5));
+  return crc32.buf(bytes.subarray(from + frameHead, to), ofHead) >>> 0;
 }

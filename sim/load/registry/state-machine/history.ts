@@ -5,7 +5,7 @@ import {
   anomalyOf,
   findingOfAnomaly,
 } from '../../../../invariants/history/index.ts';
-import { canonical, describeOperation, type Model } from '../../../../invariants/history/index.ts';
+import { describeOperation, type Model } from '../../../../invariants/history/index.ts';
 import type {
   Command,
   Finding,
@@ -15,7 +15,7 @@ import type {
   WorldView,
 } from '../../../engine/index.ts';
 import { undecidedFacts } from '../../../../invariants/history/index.ts';
-import { withoutValues } from '../../../engine/index.ts';
+import { canonical, withoutValues } from '../../../engine/index.ts';
 import { dated, historyOf, recorderOf, type History } from '../../../history/index.ts';
 import { commandText } from './invariants.ts';
 import type { OwnMachine, Transition, Value } from './machine.ts';

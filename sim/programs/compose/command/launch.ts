@@ -1,5 +1,6 @@
 /** Resolves a command into the Node processes that it would start, one after the other. */
-import { basename, delimiter, isAbsolute, join, resolve } from 'node:path';
+import { basename, isAbsolute, resolve } from 'node:path';
+import which from 'which';
 import { isFile, peek } from '../../../support/io/index.ts';
 import { own, readText, shown, type Findings } from '../findings.ts';
 import type { Written } from '../image/dockerfile.ts';
@@ -114,9 +115,9 @@ class Reader implements Shell {
 
   /** False unless it is on `PATH`. A Node program has to be a package of the project. */
   private runInstalled(command: string, args: readonly string[], call: Call): boolean {
-    const folders = (process.env['PATH'] ?? '').split(delimiter).filter(isAbsolute);
-    const name = process.platform === 'win32' ? command.replace(/(?:\.exe)?$/, '.exe') : command;
-    const file = folders.map((folder) => join(folder, name)).find(isFile);
+    const file = which
+      .sync(command, { all: true, nothrow: true, pathExt: '.exe' })
+      ?.find(isAbsolute);
     if (file === undefined) return false;
     if (/^#!.*\bnode\b/.test(Buffer.from(peek(file) ?? []).toString('latin1'))) return false;
     const [cwd = call.cwd] = this.folders(call);

@@ -1,6 +1,7 @@
 /** Finds the files of a container in the project, by following COPY lines and mounts backwards. */
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, parse, posix, sep } from 'node:path';
+import escapeRegExp from 'escape-string-regexp';
 import { isFile, isFolder } from '../../../support/io/index.ts';
 import type { Copied } from './dockerfile.ts';
 
@@ -48,6 +49,5 @@ function candidates(copies: readonly Copied[], path: string, mayGuess: boolean):
 
 /** Whether a name matches a pattern with `*`. */
 export function matchesPattern(name: string, pattern: string): boolean {
-  const escaped = pattern.replaceAll(/[^\w*]/g, '\\$&');
-  return new RegExp(`^${escaped.replaceAll(/\*+/g, '[^/]*')}$`).test(name);
+  return new RegExp(`^${pattern.split(/\*+/).map(escapeRegExp).join('[^/]*')}$`).test(name);
 }

@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import escapeRegExp from 'escape-string-regexp';
 import { disks, type Disk, type Inode } from '../../machine/index.ts';
 import { hostEntry, type HostEntry } from './host.ts';
 
@@ -110,9 +111,7 @@ export function entryOn(disk: Disk, path: string): HostEntry | null {
 
 /** Replaces a folder wherever a path begins with it: alone, in a list, a flag or a file URL. */
 function moved(text: string, { host, seen }: Moved): string {
-  const forms = [host, pathToFileURL(host).pathname].map((form) =>
-    form.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&'),
-  );
+  const forms = [host, pathToFileURL(host).pathname].map(escapeRegExp);
   const start = `(?<=^|[\\s=:,"']|file://)(?:${forms.join('|')})(?=$|[/:,"'])`;
   return text.replaceAll(new RegExp(start, 'g'), seen);
 }

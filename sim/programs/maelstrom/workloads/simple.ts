@@ -1,5 +1,6 @@
 /** echo and unique-ids. */
-import { canonical, models, named, questionOf } from '../../../../invariants/history/index.ts';
+import { canonical } from '../../../engine/index.ts';
+import { models, named, questionOf } from '../../../../invariants/history/index.ts';
 import type { Model } from '../../../../invariants/history/index.ts';
 import { asSent, exactJson } from '../../../support/values/index.ts';
 import { replyOf } from '../messages.ts';

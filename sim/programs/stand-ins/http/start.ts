@@ -2,6 +2,7 @@
  * Serves requests from a table of routes. A request that matches no route is reported as misuse.
  */
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
+import escapeRegExp from 'escape-string-regexp';
 import { misused } from '../misuse.ts';
 import { serveHttp } from '../ports.ts';
 import type { HttpSettings } from './options.ts';
@@ -26,7 +27,7 @@ function matcher({ method, host, path }: Route): (request: IncomingMessage) => b
   const isOpen = path.endsWith('*');
   const parts = (isOpen ? path.slice(0, -1) : path)
     .split('/')
-    .map((part) => (part.startsWith(':') ? '[^/]+' : part.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')));
+    .map((part) => (part.startsWith(':') ? '[^/]+' : escapeRegExp(part)));
   const expression = new RegExp(`^${parts.join('/')}${isOpen ? '' : '$'}`);
   return (request) =>
     (method === '*' || method === request.method) &&

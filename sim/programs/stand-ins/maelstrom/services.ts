@@ -1,4 +1,5 @@
 /** lin-kv, seq-kv, lww-kv and lin-tso. Each is as inconsistent as its guarantee allows. */
+import { canonical } from '../../../engine/equal.ts';
 
 export type Body = Readonly<Record<string, unknown>>;
 export type Service = (request: Body, client: string) => Body;
@@ -23,19 +24,8 @@ const REPLICAS = 5;
 const error = (code: number, text: string): Body => ({ type: 'error', code, text });
 const unsupported = ({ type }: Body) => error(10, `unsupported request type ${String(type)}`);
 
-/** JSON with sorted keys, so that equal values have equal text. */
-function canonical(value: unknown): string {
-  const text = JSON.stringify(value ?? null);
-  if (!text.includes('{')) return text;
-  return JSON.stringify(value, (_, part: unknown) =>
-    typeof part === 'object' && part !== null && !Array.isArray(part)
-      ? Object.fromEntries(Object.entries(part).sort(([a], [b]) => (a < b ? -1 : 1)))
-      : part,
-  );
-}
-
 function perform(request: Body, held: { readonly value: unknown } | undefined): Outcome {
-  const { type, value = null, from, to = null } = request;
+  const { type, value = null, from = null, to = null } = request;
   if (type === 'write') return { reply: { type: 'write_ok' }, written: { value } };
   if (type !== 'read' && type !== 'cas') return { reply: unsupported(request) };
   const swapped = { reply: { type: 'cas_ok' }, written: { value: to } };
@@ -56,7 +46,7 @@ function versioned(lag: number, random: Random): Service {
   const seen = new Map<string, number>();
   let latest = 0;
   return (request, client) => {
-    const key = canonical(request['key']);
+    const key = canonical(request['key'] ?? null);
     const past = versions.get(key) ?? [];
     const oldest = Math.max(seen.get(client) ?? 0, latest - lag);
     const chosen = oldest + random(latest - oldest + 1);
@@ -90,7 +80,7 @@ function lastWriteWins(random: Random): Service {
       if (entry.stamp > (target.values.get(key)?.stamp ?? -1)) target.values.set(key, entry);
     }
     const index = random(REPLICAS);
-    const [replica, key] = [replicaAt(index), canonical(request['key'])];
+    const [replica, key] = [replicaAt(index), canonical(request['key'] ?? null)];
     const { reply, written } = perform(request, replica.values.get(key));
     // The replica's number breaks ties, so that replicas converge.
     if (written) replica.values.set(key, { ...written, stamp: replica.clock++ * REPLICAS + index });

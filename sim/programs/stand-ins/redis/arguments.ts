@@ -1,4 +1,5 @@
 /** Parses command arguments: numbers by Redis' rules, and options in any order. */
+import escapeRegExp from 'escape-string-regexp';
 import { ReplyError } from './reply.ts';
 
 export const syntaxError = () => new ReplyError('ERR syntax error');
@@ -91,24 +92,24 @@ export function glob(pattern: string): (text: string) => boolean {
   const source = pattern.replace(
     /\\([^])|\[(\^?)((?:\\[^]|[^\]\\])*)\]?|\*+|\?|[^]/g,
     (part, escaped: string | undefined, not: string | undefined, members: string | undefined) => {
-      if (escaped !== undefined) return quote(escaped);
+      if (escaped !== undefined) return escapeRegExp(escaped);
       if (members !== undefined) return choice(not === '^', members);
       if (part.startsWith('*')) return '[^]*';
-      return part === '?' ? '[^]' : quote(part);
+      return part === '?' ? '[^]' : escapeRegExp(part);
     },
   );
   const expression = new RegExp(`^${source}$`);
   return (text) => expression.test(text);
 }
 
-const quote = (character: string) => character.replace(/[\\^$.*+?()[\]{}|/-]/g, '\\$&');
-
 function choice(not: boolean, members: string): string {
   const quoted = members.replace(
     /\\([^])|([^\\])-([^])|[^]/g,
     (part, escaped: string | undefined, from: string | undefined, to: string | undefined) => {
-      if (from === undefined || to === undefined) return quote(escaped ?? part);
-      return from < to ? `${quote(from)}-${quote(to)}` : `${quote(to)}-${quote(from)}`;
+      if (from === undefined || to === undefined) return escapeRegExp(escaped ?? part);
+      return from < to
+        ? `${escapeRegExp(from)}-${escapeRegExp(to)}`
+        : `${escapeRegExp(to)}-${escapeRegExp(from)}`;
     },
   );
   if (quoted === '') return not ? '[^]' : '[]';

@@ -2,6 +2,7 @@
 import { EventEmitter } from 'node:events';
 import type { Duplex } from 'node:stream';
 import real from 'node:tls';
+import escapeRegExp from 'escape-string-regexp';
 import { expectOptions, normalize } from '../net/arguments.ts';
 import { isListener, NetServer, setUpServer } from '../net/server.ts';
 import type { Socket } from '../net/socket.ts';
@@ -55,7 +56,7 @@ export function secure(server: EventEmitter, options: SecureOptions): void {
         const message = '"servername" is required parameter for Server.addContext';
         throw coded('ERR_TLS_REQUIRED_SERVER_NAME', message);
       }
-      const pattern = name.replaceAll(/[^\w*-]/g, '\\$&').replaceAll('*', '[^.]*');
+      const pattern = name.split('*').map(escapeRegExp).join('[^.]*');
       const made = context instanceof SecureContext ? context : new SecureContext(context);
       named.push([new RegExp(`^${pattern}$`), made]);
     },

@@ -1,7 +1,8 @@
 /** Finds the Postgres server that is installed on this machine. */
 import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
-import { delimiter, dirname, join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
+import which from 'which';
 
 export interface Installation {
   readonly bin: string;
@@ -55,7 +56,7 @@ function search(bin: string | undefined): Installation | string {
 function* usualFolders(): Generator<string> {
   const configured = output('pg_config', '--bindir');
   if (configured !== '') yield configured;
-  yield* (process.env['PATH'] ?? '').split(delimiter).filter((folder) => folder !== '');
+  yield* which.sync('postgres', { all: true, nothrow: true })?.map(dirname) ?? [];
   const versions = existsSync(DEBIAN) ? readdirSync(DEBIAN) : [];
   for (const version of versions.toSorted((a, b) => Number(b) - Number(a))) {
     yield join(DEBIAN, version, 'bin');
