@@ -43,8 +43,6 @@ const ABOUT_NULL = ' A 404 reads as empty.';
 class Recorded implements Monitor {
   judged = false;
   private readonly consistency: string;
-  /** As up to version 0.13.0, null and false say nothing about a counter, a set or a transfer. */
-  private readonly ignoresNull: boolean;
   private operations: Operation[] = [];
   /** Whether a fork has the same list. */
   private isShared = false;
@@ -58,8 +56,7 @@ class Recorded implements Monitor {
     readonly open: ReadonlyMap<number, Open>;
   }[] = [];
 
-  constructor(consistency: string, ignoresNull: boolean) {
-    this.ignoresNull = ignoresNull;
+  constructor(consistency: string) {
     this.consistency = consistency;
   }
 
@@ -131,7 +128,7 @@ class Recorded implements Monitor {
   private isInvalid(earlier: History): boolean {
     const { consistency } = this;
     try {
-      const { read } = readAt(consistency, earlier, this.ignoresNull) ?? {};
+      const { read } = readAt(consistency, earlier) ?? {};
       return read !== undefined && checkAt(consistency, read, ONLY_VERDICT).verdict === 'invalid';
     } catch (error) {
       // The beginning of a history may not reveal its model yet.
@@ -142,7 +139,7 @@ class Recorded implements Monitor {
 
   private judge(operations: History, withOthers: boolean): Finding | null {
     const { consistency } = this;
-    const reading = readAt(consistency, operations, this.ignoresNull);
+    const reading = readAt(consistency, operations);
     if (reading === null) return null;
     const { read, ifEmpty } = reading;
     const { history } = read;
@@ -183,7 +180,7 @@ class Recorded implements Monitor {
   }
 
   fork(): Recorded {
-    const copy = new Recorded(this.consistency, this.ignoresNull);
+    const copy = new Recorded(this.consistency);
     copy.judged = this.judged;
     copy.operations = this.operations;
     [this.isShared, copy.isShared] = [true, true];
@@ -199,10 +196,9 @@ class Recorded implements Monitor {
 const LEVELS_OF_ADDS: readonly string[] = ['linearizable', 'sequential', 'eventual'];
 
 /** Null if the operations do not reveal their model yet. */
-function readAt(consistency: string, operations: History, ignoresNull: boolean): Reading | null {
-  const read = readOperations(operations, !ignoresNull && LEVELS_OF_ADDS.includes(consistency));
+function readAt(consistency: string, operations: History): Reading | null {
+  const read = readOperations(operations, LEVELS_OF_ADDS.includes(consistency));
   if (read === null) return null;
-  if (ignoresNull) return { read, ifEmpty: null };
   const meant = withMeanings(read.history, read.object);
   const empty = withEmptyReads(meant, read.object) ?? meant;
   const history = empty.map((one, at) => (isVoid(item(operations, at)) ? item(meant, at) : one));
@@ -247,9 +243,6 @@ export function recordedHistory(consistency: string): Invariant {
     title: `the history that programs record is ${consistency}`,
     source: 'the operations that programs record',
     canContinue: true,
-    create({ options }) {
-      const { ignored_nulls: ignoresNull = false } = (options ?? {}) as { ignored_nulls?: boolean };
-      return new Recorded(consistency, ignoresNull);
-    },
+    create: () => new Recorded(consistency),
   };
 }

@@ -323,15 +323,14 @@ function decidesBeforeSync(
   seen: ServerObservation,
 ): boolean {
   if (!seen.leads || world.nodes[node]?.waitsForDisk !== true) return false;
-  const { syncsSingly, showsMixedStates } = (world as Partial<World>).config?.disk ?? {};
   // The source of a class already holds back what follows an open write.
-  if (syncsSingly === true) return false;
+  if ((world as Partial<World>).config?.disk.syncsSingly === true) return false;
   const name = nodeIdOf(world, node);
   const isSoleVoter = ({ electorates = [world.nodeIds] }: ServerObservation): boolean => {
     const voters = electorates.flat();
     return voters.length > 0 && voters.every((voter) => voter === name);
   };
-  return isSoleVoter(seen) || (before !== null && showsMixedStates !== true && isSoleVoter(before));
+  return isSoleVoter(seen) || (before !== null && isSoleVoter(before));
 }
 
 const UNSEEN: Copy = {

@@ -59,8 +59,6 @@ export const broadcastEntry: ProtocolEntry = {
       onRequest: isFrugal ? [deliversAll.id, frugal.id] : [deliversAll.id],
     };
   },
-  // It had no bug, but its older traces replay without the invariants that came later.
-  corrections: [],
   mutants: broadcastMutants.map((mutant) =>
     mutantEntry('broadcast', mutant, { order: mutant.order, spread: mutant.spread }),
   ),

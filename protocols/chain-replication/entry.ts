@@ -1,6 +1,5 @@
 /** Registers chain replication for scenarios: its options, invariants and mutants. */
 import { z } from 'zod';
-import { chainCorrections } from './entry-corrections.ts';
 import { chainInvariants } from './invariants/index.ts';
 import { progress } from './invariants/progress.ts';
 import { updatePropagation } from './invariants/update-propagation.ts';
@@ -67,7 +66,6 @@ export const chainReplicationEntry: ProtocolEntry = {
   invariants: chainInvariants,
   unpromised: [progress],
   mutants: chainMutants.map((mutant) => mutantEntry('chain-replication', mutant)),
-  corrections: chainCorrections,
 };
 
 function options(

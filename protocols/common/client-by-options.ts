@@ -10,9 +10,8 @@ export function clientByOptions<Options, State>(
 ): ClientProtocol<State> {
   const chosen = ({ nodeOptions }: ClientEffects): ClientProtocol<State> =>
     choose(nodeOptions ?? {});
-  const { earlier }: Pick<ClientProtocol<State>, 'earlier'> = choose({});
   return {
-    ...(earlier && { earlier }),
+    ...(choose({}).isCommon && { isCommon: true }),
     start: (options, effects) => chosen(effects).start(options, effects),
     onOperation: (state, request, effects) => chosen(effects).onOperation(state, request, effects),
     onResponse: (state, from, sequence, response, effects) =>

@@ -11,7 +11,6 @@ import type {
   Request,
   Response,
 } from '../../sim/engine/index.ts';
-import { earlierClient } from './earlier-client.ts';
 import { isRetried, retryDelayMs, type RetryConfig } from './retry.ts';
 
 /** A type alias, not an interface, so that it type-checks as plain data. */
@@ -153,7 +152,7 @@ export function clientOf(policy: ClientPolicy): ClientProtocol<ClientState> {
       afterError(policy, state, request, { type: 'error', code: 'TIMEOUT' }, effects);
     },
 
-    earlier: earlierClient,
+    isCommon: true,
   };
 }
 

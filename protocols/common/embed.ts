@@ -27,8 +27,6 @@ import type { HostState, Inner, Pending } from './groups.ts';
 export interface HostOptions {
   /** How long to wait for a response before resending a request, in milliseconds. */
   readonly askAgainMs: number;
-  /** Whether every request follows its hint. Otherwise only the first that learns of a leader. */
-  readonly redirectsEach?: boolean;
   /**
    * Whether only the timer moves on to the next member. Otherwise an answer without a hint does
    * too, and the member after it is skipped.
@@ -156,8 +154,8 @@ export class Host {
     }
     const { hint } = response;
     if (from !== state.leaders[name]) {
-      const isRedirect = this.options.redirectsEach === true && hint === state.leaders[name];
-      if (isRedirect) this.send(state, pending, effects);
+      // Another request may have got the same hint first.
+      if (hint === state.leaders[name]) this.send(state, pending, effects);
       return null;
     }
     const group = groups.find((one) => one.name === name);

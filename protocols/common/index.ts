@@ -1,7 +1,6 @@
 /** What protocols share: clients, logs, quorums, state machines, mutants, panels. */
 export { clientOf, defaultClient, type ClientOptions, type ClientState } from './client.ts';
 export { clientByOptions } from './client-by-options.ts';
-export { earlierClient } from './earlier-client.ts';
 export { Host, hostNotes } from './embed.ts';
 export { fieldsPanel } from './fields-panel.ts';
 export { randomPeer, settleMsOf } from './gossip.ts';
@@ -21,7 +20,13 @@ export { mutantsById, withMutants, type RuleMutant, type RulesOf } from './mutan
 export { FEW_NODES, placeIn } from './places.ts';
 export { nthLargest } from './quorum.ts';
 export { noteReached, reachedBy } from './ranking.ts';
-export { defaultRetry, idempotencyKey, retryDelayMs, type RetryConfig } from './retry.ts';
+export {
+  defaultRetry,
+  idempotencyKey,
+  isRetried,
+  retryDelayMs,
+  type RetryConfig,
+} from './retry.ts';
 export type { LoggedCommand } from './sessions.ts';
 export { executingWith, Machine, type Execute, type MachineSnapshot } from './state-machine.ts';
 export { execute as keyValueStore } from './commands.ts';

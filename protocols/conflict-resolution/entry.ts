@@ -1,7 +1,6 @@
 /** Registers conflict resolution for scenarios: its options, invariants and mutants. */
 import { z } from 'zod';
 import { keepsSiblings, typedClient } from './clients.ts';
-import { corrections } from './entry-corrections.ts';
 import { conflictInvariants } from './invariants/index.ts';
 import { causal } from './invariants/causality.ts';
 import { concurrentUpdates } from './invariants/concurrent-updates.ts';
@@ -109,7 +108,6 @@ export const conflictResolutionEntry: ProtocolEntry = {
     const { type, gossip, sessions } = mutant;
     return mutantEntry('conflict-resolution', mutant, { type, gossip, sessions });
   }),
-  corrections,
 };
 
 /** The options that expose its bug are the defaults, unless the scenario sets others. */

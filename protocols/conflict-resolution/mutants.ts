@@ -45,8 +45,8 @@ export function withoutContexts(client: ClientProtocol): ClientProtocol {
   };
 }
 
-/** It wraps from outside, so that an older trace can also have the bug in a user's module. */
-export function withContextAtReplica(original: ConflictResolution): ConflictResolution {
+/** It wraps the handlers and the client from outside. */
+function withContextAtReplica(original: ConflictResolution): ConflictResolution {
   const { client } = original;
   return client === undefined ? original : { ...original, client: withoutContexts(client) };
 }

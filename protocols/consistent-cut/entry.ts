@@ -1,6 +1,5 @@
 /** Registers consistent cuts for scenarios: the options, invariants and mutants. */
 import { z } from 'zod';
-import { corrections } from './entry-corrections.ts';
 import { reliableChannels } from './invariants/channels.ts';
 import { liveness } from './invariants/liveness.ts';
 import { partsComplete, total } from './invariants/snapshots.ts';
@@ -53,6 +52,5 @@ export const consistentCutEntry: ProtocolEntry = {
     onRequest: [liveness.id],
     idle: nodes === 1 ? [reliableChannels.id] : [],
   }),
-  corrections,
   mutants: cutMutants.map((mutant) => mutantEntry('consistent-cut', mutant)),
 };

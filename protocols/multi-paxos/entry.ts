@@ -1,6 +1,5 @@
 /** Registers Multi-Paxos for scenarios: its options, invariants and mutants. */
 import { z } from 'zod';
-import { corrections } from './entry-corrections.ts';
 import { initialDisks, initialProblems } from './entry-initial.ts';
 import { optionWarnings, promises, timeouts } from './entry-promises.ts';
 import { internal, multiPaxosInvariants, onRequest } from './invariants/index.ts';
@@ -110,7 +109,6 @@ export const multiPaxosEntry: ProtocolEntry = {
   optionProblems,
   optionWarnings: (written, facts) => optionWarnings(written, options(written, facts, []), facts),
   timeouts: (written, facts) => timeouts(written, options(written, facts, []), facts),
-  corrections,
   searchRequests,
   requestProblem: administrationProblem,
 };

@@ -1,6 +1,5 @@
 /** Registers the overloaded server for scenarios: its options, invariants and mutants. */
 import { z } from 'zod';
-import { corrections } from './entry-corrections.ts';
 import { liveness } from './invariants.ts';
 import { mutatedOverload, overloadMutants } from './mutants.ts';
 import { erase } from '../../sim/engine/index.ts';
@@ -43,7 +42,6 @@ export const overloadEntry: ProtocolEntry = {
     waived: ['history/exactly-once'],
     progress: whyNeverOnTime(written, facts).length === 0,
   }),
-  corrections,
   mutants: overloadMutants.map((mutant) => mutantEntry('overload', mutant)),
 };
 

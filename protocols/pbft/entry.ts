@@ -6,7 +6,6 @@ import { scaledOptions, type PbftOptions } from './options.ts';
 import { erase } from '../../sim/engine/index.ts';
 import type { ClusterFacts, ProtocolEntry } from '../../sim/scenario/index.ts';
 import { mutantEntry } from '../common/entry.ts';
-import { corrections } from './entry-corrections.ts';
 import { pbftLies } from './entry-byzantine.ts';
 import { doubtsAbout, promisesWith, timeouts } from './entry-promises.ts';
 
@@ -90,7 +89,6 @@ export const pbftEntry: ProtocolEntry = {
   internal: internal.map(({ id }) => id),
   lies: pbftLies,
   mutants: pbftMutants.map((mutant) => mutantEntry('pbft', mutant, mutant.options)),
-  corrections,
 };
 
 function options(

@@ -10,7 +10,6 @@ import type { Entry } from './messages.ts';
 import { mutatedRaft, raftMutants } from './mutants/index.ts';
 import { erase } from '../../sim/engine/index.ts';
 import type { InitialNode, ProtocolEntry, ScriptCommand } from '../../sim/scenario/index.ts';
-import { raftCorrections } from './entry-corrections.ts';
 import { optionProblems, optionWarnings, timeouts } from './entry-option-checks.ts';
 import { optionsSchema, resolvedOptions, type Written } from './entry-options.ts';
 import { raftPromises } from './entry-promises.ts';
@@ -38,7 +37,6 @@ export const raftEntry: ProtocolEntry = {
   promisesProgress: true,
   internal: internal.map(({ id }) => id),
   mutants: raftMutants.map((mutant) => mutantEntry('raft', mutant, mutant.options)),
-  corrections: raftCorrections,
   initialDurable,
   optionProblems,
   optionWarnings,

@@ -6,7 +6,6 @@ import { resumesWaiting } from './invariants/resumes-waiting.ts';
 import { mutatedReplication, replicationMutants } from './mutants.ts';
 import { scaledOptions, type ReplicationOptions } from './options.ts';
 import { replicationPromises } from './entry-promises.ts';
-import { replicationCorrections } from './entry-corrections.ts';
 import { erase } from '../../sim/engine/index.ts';
 import type { ClusterFacts, OptionProblem, ProtocolEntry } from '../../sim/scenario/index.ts';
 import { mutantEntry } from '../common/entry.ts';
@@ -92,7 +91,6 @@ export const replicationEntry: ProtocolEntry = {
   invariants: replicationInvariants,
   unpromised: [progress, resumesWaiting],
   mutants: replicationMutants.map((mutant) => mutantEntry('replication', mutant)),
-  corrections: replicationCorrections,
 };
 
 function options(

@@ -9,13 +9,10 @@ const SURVIVES = 'replication/acknowledged-survives';
 const ONE_PRIMARY = 'replication/one-primary-an-epoch';
 const SAME_LOG = 'replication/same-log';
 
-export const AWAITS_QUIET = 'fallback-awaits-quiet';
+const AWAITS_QUIET = 'fallback-awaits-quiet';
 
-/**
- * Makes every round of a lone primary look too slow, so that only the whole log counts. It wraps
- * the handlers from outside, so that an older trace can also have the bug in a user's module.
- */
-export function awaitingQuiet(original: Replication): Replication {
+/** Makes every round of a lone primary look too slow, so that only the whole log counts. */
+function awaitingQuiet(original: Replication): Replication {
   const wrap =
     <Rest extends unknown[]>(handler: (state: ReplicationState, ...rest: Rest) => void) =>
     (state: ReplicationState, ...rest: Rest): void => {

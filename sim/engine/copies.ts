@@ -4,7 +4,6 @@
  */
 import { clone, isForkable } from './clone.ts';
 import { mix } from './hash.ts';
-import { originalOf, rememberOriginal } from './originals.ts';
 import { DEEPEST, isObject, isRecord } from './plain.ts';
 import type { AnyProtocol } from './protocol.ts';
 
@@ -22,72 +21,18 @@ export function stateCopyOf(protocol: AnyProtocol): Copy {
   return isOfUser(protocol) ? cloneGraph : clone;
 }
 
-/**
- * - `always`: messages, requests, replies and options enter and leave a node as copies.
- * - `if-changed`: a node gets the sender's own objects, except those that have changed in flight.
- *   So a protocol that changes no message may compare objects by their identity.
- */
-export type Copying = 'always' | 'if-changed';
-
 interface Border {
-  readonly copiesMessages?: Copying;
-  readonly careful?: boolean;
+  readonly copiesMessages?: boolean;
 }
 
-/** What a node gets of a request or of the options. */
+/** What a node gets of a message, a request or the options, and a client of a reply. */
 export function acrossBorder<T>({ copiesMessages }: Border, value: T): T {
-  return copiesMessages === 'always' ? cloneGraph(value) : value;
+  return copiesMessages === true ? cloneGraph(value) : value;
 }
 
-/** What a client gets of a reply. Its history keeps that, while the node's state changes. */
-export function asReplied<T>({ copiesMessages }: Border, reply: T): T {
-  return copiesMessages === undefined ? reply : cloneGraph(reply);
-}
-
-/** What a node gets of a message. */
-export function asReceived<Message extends object>(border: Border, message: Message): Message {
-  if (border.copiesMessages !== 'if-changed') return acrossBorder(border, message);
-  return unlessChanged(originalOf(message), message) as Message;
-}
-
-/** Has the content of `copy`, and each part of `original` that still has its content. */
-function unlessChanged(original: unknown, copy: unknown): unknown {
-  if (isUnchanged(original, copy, 0)) return original;
-  if (!isObject(original) || !isObject(copy) || isForkable(copy)) return cloneGraph(copy);
-  if (Array.isArray(copy)) return copy.map((item, i) => unlessChanged(original[i], item));
-  const fields = shallowCopyOf(copy);
-  if (fields === null) return copy;
-  for (const name of Object.keys(fields)) fields[name] = unlessChanged(original[name], copy[name]);
-  return fields;
-}
-
-/** The first messages of a run, latest first. Forks share the list. */
-export interface WatchedMessages {
-  readonly message: object;
-  readonly count: number;
-  readonly before: WatchedMessages | undefined;
-}
-
-/** A list of all messages would fill the heap. A protocol that changes some changes many. */
-const MOST_WATCHED = 500;
-
-export function watching(before: WatchedMessages | undefined, message: object): WatchedMessages {
-  if (before?.message === message || before?.count === MOST_WATCHED) return before;
-  return { message, count: (before?.count ?? 0) + 1, before };
-}
-
-/** Whether a node has changed an object that it has sent or received. */
-export function hasChangedMessage(watched: WatchedMessages | undefined): boolean {
-  for (let link = watched; link !== undefined; link = link.before) {
-    if (!isUnchanged(originalOf(link.message), link.message, 0)) return true;
-  }
-  return false;
-}
-
-/** Null if messages travel as they are. A careful world freezes the objects that nodes share. */
-export function sentCopiesFor({ copiesMessages, careful }: Border): SentCopies | null {
-  if (copiesMessages === 'always') return new SentCopies();
-  return copiesMessages === undefined || careful === true ? null : new SentCopies(true);
+/** Null if messages travel as they are. */
+export function sentCopiesFor({ copiesMessages }: Border): SentCopies | null {
+  return copiesMessages === true ? new SentCopies() : null;
 }
 
 /**
@@ -97,11 +42,6 @@ export function sentCopiesFor({ copiesMessages, careful }: Border): SentCopies |
 export class SentCopies {
   private original: object | null = null;
   private copy: object | null = null;
-  readonly keepsOriginals: boolean;
-
-  constructor(keepsOriginals = false) {
-    this.keepsOriginals = keepsOriginals;
-  }
 
   beginStep(): void {
     this.original = null;
@@ -111,7 +51,6 @@ export class SentCopies {
     if (message !== this.original || !isUnchanged(message, this.copy, 0)) {
       this.original = message;
       this.copy = cloneGraph(message);
-      if (this.keepsOriginals) rememberOriginal(this.copy, message);
     }
     return this.copy as Message;
   }

@@ -9,7 +9,7 @@ export { timed, valueOf } from './choices/strategy.ts';
 export type { DrawKey, Enabled, RunInfo, Strategy } from './choices/strategy.ts';
 export { clone, deepFreeze, isForkable, merged, pick } from './clone.ts';
 export { acrossBorder, isOfUser, SentCopies, sharingIn, stateCopyOf, type Copy } from './copies.ts';
-export { asReceived, asReplied, hasChangedMessage, sentCopiesFor } from './copies.ts';
+export { sentCopiesFor } from './copies.ts';
 export { noteUnchecked, uncheckedOf } from './unchecked.ts';
 export { admitRequest, formerMessages } from './nodes/dispatch.ts';
 export { canonical, isEqual } from './equal.ts';

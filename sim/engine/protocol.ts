@@ -390,8 +390,8 @@ export interface ClientProtocol<State = Plain> {
     effects: ClientEffects,
   ): void;
   onTimer(state: State, timer: string, effects: ClientEffects): void;
-  /** In Schism's own clients: wraps `client`, which is this one, for `retry.earlier_client`. */
-  earlier?(this: void, client: ClientProtocol<State>): ClientProtocol<State>;
+  /** True in Schism's common client, and so in a client that spreads it. */
+  readonly isCommon?: true;
 }
 
 /** A protocol without its type parameters, as the engine runs it. */

@@ -4,7 +4,6 @@ import type { DecisionsSoFar } from './nodes/decisions-so-far.ts';
 import type { KnownEntry, KnownInRun } from './known.ts';
 import type { ClientsConfig } from './nodes/clients.ts';
 import type { DiskConfig } from './nodes/disk.ts';
-import type { Copying, WatchedMessages } from './copies.ts';
 import type { Inboxes } from './nodes/inboxes.ts';
 import type { EventKind, FaultAction, HeldPart, Payload, PendingEvent, Struck } from './event.ts';
 import type { Finding, Invariant, Violation, Watcher } from './monitor.ts';
@@ -85,7 +84,6 @@ export interface World extends WorldView {
   known?: KnownInRun | undefined;
   exits?: ExitLog | null | undefined;
   noted?: NotedFacts | null | undefined;
-  watched?: WatchedMessages | undefined;
   draws: Draws;
   watchers: readonly Watcher[];
   /** A search has followed this run with a long outage, in which a program gave up. */
@@ -213,8 +211,6 @@ export interface WorldConfig {
    * untimed order; see choices/in-time.ts. Default: any event may be late.
    */
   readonly pausable?: readonly boolean[];
-  /** Faults act as they did up to 0.13.0; see `earlier_faults` of a scenario. */
-  readonly hasEarlierFaults?: true;
   /** Maelstrom's services. Drawn faults spare their links, and so do link faults by default. */
   readonly services?: readonly string[];
   /** A heal leaves destroyed machines down. Default: it puts empty ones in their place. */
@@ -237,8 +233,8 @@ export interface WorldConfig {
   readonly initialDurable: readonly (object | null)[] | null;
   /** Freezes every message in flight, so that a handler that mutates one throws. */
   readonly careful: boolean;
-  /** Default: never. */
-  readonly copiesMessages?: Copying;
+  /** Messages, requests, replies and options enter and leave a node as copies. */
+  readonly copiesMessages?: boolean;
 }
 
 /** How far a run has got through what its scenario says that it shows. Each world has its own. */
@@ -267,15 +263,6 @@ export interface Counters {
  * in flight (`sim/faults/byzantine`). Each world has its own adversary.
  */
 export interface Adversary {
-  /**
-   * Set to replay a trace of version 0.6.0 or earlier. Its lies were signed without asking the
-   * receiver, and voided the signatures of scripted requests.
-   */
-  signsByFields?: boolean;
-  /** False to replay a trace of version 0.11.0 or earlier, whose lies knew only Schism's names. */
-  learnsLabels?: boolean;
-  /** Whether lies to a class look inside headers, and sign any layout. False up to 0.12.0. */
-  readsHeaders?: boolean;
   /** A lie that a real node may never get, with the warning that replaces a later violation. */
   readonly doubtfulLie?: {
     readonly code: 'malformed-lie' | 'borrowed-lie';

@@ -71,7 +71,6 @@ class Cluster implements World {
   spans: World['spans'] = [];
   exits: World['exits'] = null;
   noted: World['noted'] = null;
-  watched: World['watched'] = undefined;
   lastFault: FaultAction | null = null;
   withheldAt: World['withheldAt'] = -1;
   excused: World['excused'] = undefined;
@@ -155,7 +154,6 @@ class Cluster implements World {
       this.excused = parent.excused;
       this.outcomes = parent.outcomes;
       this.noted = parent.noted;
-      this.watched = parent.watched;
       this.lookouts = parent.lookouts && forkWatchers(parent.lookouts);
       this.looksForStall = parent.looksForStall === true;
       this.nextLookAt = parent.nextLookAt;

@@ -1,5 +1,5 @@
 /** Counts what happened in a run. */
-import { addFact, hasChangedMessage, runFact, writeStopsIn } from '../engine/index.ts';
+import { addFact, runFact, writeStopsIn } from '../engine/index.ts';
 import type { RunFact, Tally, WithClassDetails, World } from '../engine/index.ts';
 import { recorderOf } from '../history/index.ts';
 import { entryIn, nodeKindOf, requiredId, type WithNodes } from '../scenario/index.ts';
@@ -51,7 +51,6 @@ export function tallyRun(of: WithNodes, world: World, tally: Tally = {}): Tally 
     for (const fact of positionFacts(world)) addFact(tally, fact);
     for (const fact of classDecisionFacts(world)) addFact(tally, fact);
     for (const fact of classFacts(world)) addFact(tally, fact);
-    if (hasChangedMessage(world.watched)) addFact(tally, 'message-changed');
     tallyPackages(world, tally);
     const { ignoredHook } = world.protocol as WithClassDetails;
     if (ignoredHook !== undefined) addFact(tally, runFact('hook-ignored', ignoredHook));

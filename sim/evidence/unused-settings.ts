@@ -79,9 +79,11 @@ const NODES: Readonly<Record<KindOfNodes, string>> = {
 };
 
 export function unusedKeyWarnings(scenario: Scenario): Reason[] {
-  return unusedKeys(scenario).map((unused) =>
-    reason('key-unused', { key: unused.key, where: whereUnused(unused) }),
-  );
+  const { retired = [] } = scenario;
+  return [
+    ...retired.map(({ key, since }) => ({ key, where: `since version ${since}` })),
+    ...unusedKeys(scenario).map((unused) => ({ key: unused.key, where: whereUnused(unused) })),
+  ].map((data) => reason('key-unused', data));
 }
 
 function whereUnused(unused: UnusedKey): string {

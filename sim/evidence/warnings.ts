@@ -74,7 +74,6 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
       ? [reason('eventual-updates-lost', {})]
       : []),
     ...(tally['read-in-doubt'] ? [reason('history-read-without-value', {})] : []),
-    ...(tally['message-changed'] ? [reason('message-changed', {})] : []),
     ...(tally['orders-differ'] ? [reason('order-unstated', {})] : []),
     ...(isEarly ? [reason('exited-before-faults', { programs })] : []),
     ...(isFaultless(tally) ? [] : unusedFaultKinds(scenario, tally)),

@@ -10,14 +10,12 @@ export interface DrawLimits {
   readonly driftBoundPpm?: number | null;
   /** Loss and delay also hit the links between their node and the workload's clients. */
   readonly hitsClients?: boolean;
-  readonly hasEarlierFaults?: boolean;
 }
 
-type Nodes = Pick<WorldConfig, 'protocol' | 'options' | 'hosts' | 'hasEarlierFaults'>;
+type Nodes = Pick<WorldConfig, 'protocol' | 'options' | 'hosts'>;
 
 /** The clients of programs are spared, as Maelstrom's are. */
 export function limitsOf(nodes: Nodes, hasClients: boolean): DrawLimits {
-  if (nodes.hasEarlierFaults === true) return { hasEarlierFaults: true };
   return {
     driftBoundPpm: nodes.protocol.driftBoundPpm?.(nodes.options) ?? null,
     hitsClients: hasClients && nodes.hosts === undefined,
@@ -33,7 +31,7 @@ export function withinLimits(
   const all = [...earlier];
   for (const entry of entries) {
     if (isLoss(entry) && all.some(isLoss)) continue;
-    if (limits.hasEarlierFaults !== true && addsUpTooFar(entry, all)) continue;
+    if (addsUpTooFar(entry, all)) continue;
     const fault = limitedFault(entry.fault, limits);
     all.push(fault === entry.fault ? entry : { ...entry, fault });
   }

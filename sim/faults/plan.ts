@@ -29,7 +29,7 @@ const endsOfPlans = new WeakSet<FaultAction>();
  */
 export function drawPlan(world: World, config: PlanConfig): TimelineEntry[] {
   const { healAtUs } = config;
-  const { driftBoundPpm = null, hasEarlierFaults } = limitsOf(world.config, false);
+  const { driftBoundPpm = null } = limitsOf(world.config, false);
   // A protocol that depends on clocks need not survive a jump, nor the correction of a drift.
   const hasJumps = driftBoundPpm === null;
   const faults = config.faults
@@ -39,7 +39,7 @@ export function drawPlan(world: World, config: PlanConfig): TimelineEntry[] {
   for (const { fault, perSecondPpm, leastUs, mostUs } of faults) {
     const stream = hashPlain(world.draws.streams.faults, fault);
     // A repeat ends with the fault that is in force, so that seeds keep their runs.
-    const joins = ['messages', 'liars'].includes(familyOf(fault.kind) ?? '') && !hasEarlierFaults;
+    const joins = ['messages', 'liars'].includes(familyOf(fault.kind) ?? '');
     let inForceUntil = -1;
     for (let second = 0; second < healAtUs; second += SECOND) {
       const draw = (bound: number) => world.draws.draw(stream, second, bound);

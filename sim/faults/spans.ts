@@ -1,7 +1,6 @@
 /**
  * How long each lasting fault is in force, so that faults which overlap keep their own ends. A span
- * is named after its effect, such as `paused n1`. A world with `hasEarlierFaults` records none, so
- * there the first end stops the effect.
+ * is named after its effect, such as `paused n1`.
  */
 import type { FaultAction, FaultSpan, World } from '../engine/index.ts';
 
@@ -12,7 +11,6 @@ export function spansOf({ spans }: World, name: string): FaultSpan[] {
 
 /** Records a fault whose effect has a size, such as the jump of a clock. */
 export function addSpan(world: World, name: string, fault: FaultAction, amount = 0): void {
-  if (world.config.hasEarlierFaults === true) return;
   world.spans = [...world.spans, { name, amount, untilUs: endOf(world, fault), isOver: false }];
 }
 
@@ -35,7 +33,6 @@ export function switchOn(
   amount = 0,
 ): boolean {
   if (!wasOn) dropSpans(world, name);
-  else if (world.config.hasEarlierFaults === true) return false;
   const untilUs = endOf(world, fault);
   if (spansOf(world, name).some((span) => span.untilUs >= untilUs)) return false;
   addSpan(world, name, fault, amount);

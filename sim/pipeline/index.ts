@@ -10,8 +10,8 @@ export type { ExhaustTarget } from './find/exhaust.ts';
 export { failureOf, needsTime, shrinkRequestOf, type Failure } from './failure.ts';
 export { withFaultModel } from './find/fault-model.ts';
 export { find, improve } from './find/find.ts';
-export { openTrace } from './as-recorded.ts';
-export { failureIn } from './shrink/from-trace.ts';
+export { openTrace } from './open-trace.ts';
+export { failureIn, violationOf } from './shrink/from-trace.ts';
 export { SearchTotals } from './find/totals.ts';
 export {
   allowanceAfter,

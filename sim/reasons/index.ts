@@ -2,6 +2,5 @@
 export type { RunFeatures, TestFeatures, TimeoutData } from './features.ts';
 export { described, isGap, messagesOf, ofSingleRun, reason } from './reason.ts';
 export type { OpenReason, Reason } from './reason.ts';
-export { CURRENT_RELEASE, RELEASES } from './releases.ts';
 export { CODES, isCode, rowOf, type Code } from './table.ts';
 export { fullTemplate } from './template.ts';

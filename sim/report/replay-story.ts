@@ -1,7 +1,6 @@
 /** Builds the story of a recorded run by repeating the run with a story observer. */
-import { loadAsRecorded } from '../earlier/index.ts';
 import { catalogue as shipped, catalogueFor } from '../load/registry/index.ts';
-import { prepare, type Catalogue, type Prepared } from '../scenario/index.ts';
+import { loadScenario, prepare, type Catalogue, type Prepared } from '../scenario/index.ts';
 import { followPrepared, readTrace, runScenario } from '../trace/index.ts';
 import type { RunObserver } from '../trace/index.ts';
 import { openStore } from './viewer/index.ts';
@@ -27,7 +26,7 @@ export function replayStory(
   // A failure gets its story however long it is, but only once.
   if (store.count > MOST_EVENTS && (violation === null || saved !== null)) return saved;
   const { seed, scenario } = store.header;
-  const loaded = loadAsRecorded(scenario, store.stored, catalogue);
+  const loaded = loadScenario(scenario.text, { file: scenario.file, catalogue });
   if (!loaded.ok) return null;
   const prepared = prepare(loaded.scenario, { seed, catalogue });
   const story = storyFor(prepared, undefined, isShrunk);

@@ -101,22 +101,6 @@ export interface StatedPromises {
   readonly survivesLastingCut?: boolean;
 }
 
-/** A bug that an earlier release of a built-in protocol had. Its stored runs may depend on it. */
-export interface Correction {
-  /** The last release that had the bug. */
-  readonly until: string;
-  /** The bug, as one sentence. */
-  readonly bug: string;
-  /** The mutant with which the protocol has the events and states of that release, if any. */
-  readonly mutant?: string;
-  /** Wraps a user's module that builds on the protocol, so that it has the mutant's bug again. */
-  restore?(protocol: AnyProtocol): AnyProtocol;
-  /** The bug was in how Schism runs or checks nodes, so a replay does not name it as theirs. */
-  readonly isOfHost?: true;
-  /** Whether the correction can change a run with these options and nodes. Default: true. */
-  affects?(written: Readonly<Record<string, unknown>>, facts: ClusterFacts): boolean;
-}
-
 /** Reductions and default bounds for the exhaustive search of a protocol. */
 export interface ModelChecking {
   /** Nodes are interchangeable: none is named by an option, and the protocol never orders ids. */
@@ -251,8 +235,6 @@ export interface ProtocolEntry {
   /** Its own invariant for a required level, if the history checker cannot read its replies. */
   decides?(level: string, written: Readonly<Record<string, unknown>>): string | undefined;
   readonly mutants: readonly MutantEntry[];
-  /** The bugs of earlier releases, for the readers of their traces. */
-  readonly corrections?: readonly Correction[];
   /** Protocol-specific forgeries of a message, in addition to those derived from its structure. */
   readonly lies?: OwnLies;
   /** The exact list of node names, if they are not n1, n2, … */

@@ -2,7 +2,6 @@
 export type {
   Catalogue,
   ClusterFacts,
-  Correction,
   ModelChecking,
   InitialAcceptor,
   InitialBallot,
@@ -30,7 +29,6 @@ export {
   pathAt,
   ruleModulesOf,
   stateMachineIn,
-  type Loaded,
   type LoadOptions,
 } from './load.ts';
 export { initialNode } from './prepare/initial.ts';
@@ -49,7 +47,7 @@ export type {
 export { topologyOf } from './prepare/topology.ts';
 export { drawMachine } from './prepare/machine.ts';
 export { factsOf, USUAL_FACTS } from './prepare/facts.ts';
-export { codeOf, expectationOf, prepare } from './prepare/prepare.ts';
+export { expectationOf, prepare } from './prepare/prepare.ts';
 export type { Expectation, Prepared } from './prepare/prepare.ts';
 export { runUntilTime, scriptSteps } from './prepare/script.ts';
 export { hasPlannedFaults, randomFaultsEnd } from './prepare/timeline.ts';
@@ -134,7 +132,8 @@ export { attemptTimeoutMs, defaultAttemptMs } from './prepare/clients.ts';
 export { DEFAULT_CLIENTS, LATENCIES_PER_OPERATION } from './plain-run.ts';
 export { RunLog } from './run-log.ts';
 export { strictValue } from './schema/strict.ts';
-export { fixedSettings, type EarlierBehaviour } from './schema/machine.ts';
+export { migrated, migratedChanges, RETIRED_STRATEGIES, todaysStrategy } from './retired.ts';
+export { fixedSettings } from './schema/machine.ts';
 export { namedKindsOf } from './fault-model.ts';
 export { faultSubjectOf } from './key-uses.ts';
 export { hasCommonClient } from './requirements.ts';

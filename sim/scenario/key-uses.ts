@@ -33,8 +33,6 @@ export const keyUses: Readonly<Record<ScenarioKey, readonly KindOfNodes[]>> = {
   options: PROTOCOLS,
   state_machine: ['built-in'],
   mutants: ['built-in', 'module'],
-  earlier_faults: ALL,
-  earlier_bugs: ['built-in', 'module', 'class'],
   initial: ['built-in', 'module'],
   problem_type: ALL,
 
@@ -61,13 +59,8 @@ export const keyUses: Readonly<Record<ScenarioKey, readonly KindOfNodes[]>> = {
   'network_assumptions.partition_probability': NOT_MAELSTROM,
   'network_assumptions.byzantine': NOT_MAELSTROM,
   'network_assumptions.shared_messages': ['module'],
-  'network_assumptions.lies_ignore_headers': ['class'],
-  'network_assumptions.lies_ignore_labels': ['class'],
-  'network_assumptions.lies_signed_by_fields': ['class'],
   'disk.sync_ms': ALL,
   'disk.synced_start': WITH_PHASES,
-  'disk.grouped_writes': ['class'],
-  'disk.mixed_states': ['module', 'class'],
 
   workload: [...PROTOCOLS, 'adapter'],
   adapter_workload: ['adapter'],

@@ -15,6 +15,7 @@ import { initialNode, scheduleStep } from './schema/schedule.ts';
 import { show, MODULE_PATH } from '../support/values/index.ts';
 import { readSource, type Source } from './check/source.ts';
 import { schemaPathOf } from './phases.ts';
+import { migrated, migrationsOf } from './retired.ts';
 import { RULE_KINDS, type RuleKind } from './rules.ts';
 import { programsIn, withPrograms } from './with-programs.ts';
 
@@ -40,7 +41,10 @@ export function loadScenario(text: string, options: LoadOptions): Loaded {
 /** Like `loadScenario`, for a text that has been parsed. It modifies the source's data. */
 export function checkSource(source: Source, { file, catalogue }: LoadOptions): Loaded {
   if (source.problems.length > 0) return { ok: false, problems: sortProblems(source.problems) };
-  const data = withPrograms(source.data);
+  const migrations = migrationsOf(source.data);
+  const data = withPrograms(
+    migrations.length === 0 ? source.data : migrated(Draft.of(source.data as object)).data,
+  );
   if (typeof data !== 'object' || data === null || Array.isArray(data)) {
     const found = data === null ? 'an empty file' : show(data);
     const expected = 'expected a scenario (a mapping with name, protocol, cluster_config, …)';
@@ -51,9 +55,13 @@ export function checkSource(source: Source, { file, catalogue }: LoadOptions): L
   if (!('name' in data)) Object.assign(data, { name: nameOf(file) });
   assumeTransport(data as Record<string, unknown>, catalogue);
   const drawn = takeFaultModel(data as Record<string, unknown>);
+  const retired = migrations.flatMap(({ row: { key, since }, value }) =>
+    value === undefined ? [{ key, since }] : [],
+  );
+  const derived = { ...drawn, ...questionIn(data), ...(retired.length > 0 && { retired }) };
   const first = scenarioSchema.safeParse(data);
   if (first.success && isMeaningful(data, first.data, catalogue)) {
-    return { ok: true, scenario: { ...first.data, ...drawn, ...questionIn(data) } };
+    return { ok: true, scenario: { ...first.data, ...derived } };
   }
   fixSpelling(data as Record<string, unknown>, catalogue);
   const located = [
@@ -69,7 +77,7 @@ export function checkSource(source: Source, { file, catalogue }: LoadOptions): L
     const problems = located.map((problem) => source.locate(asWritten(problem)));
     return { ok: false, problems: sortProblems(problems) };
   }
-  return { ok: true, scenario: { ...scenarioSchema.parse(data), ...drawn, ...questionIn(data) } };
+  return { ok: true, scenario: { ...scenarioSchema.parse(data), ...derived } };
 }
 
 /** The options of the scenario's protocol, such as `options.pre_vote`. */

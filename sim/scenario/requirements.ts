@@ -47,7 +47,7 @@ export function hasCommonClient(entry: ProtocolEntry): boolean {
   if (entry.nodeKind?.runsPrograms === true) return false;
   if (!commonClients.has(entry)) {
     const { client } = entry.create([]);
-    commonClients.set(entry, client === undefined || client.earlier !== undefined);
+    commonClients.set(entry, client === undefined || client.isCommon === true);
   }
   return commonClients.get(entry) === true;
 }

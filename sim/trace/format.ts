@@ -1,6 +1,5 @@
 /** The schemas and types of the values in a trace file. */
 import { z } from 'zod';
-import { markFields } from './marks.ts';
 import { finish, hex32, kindNames, mixString } from '../engine/index.ts';
 
 /**
@@ -45,12 +44,6 @@ export const headerSchema = z.object({
   clients: z.array(z.string()),
   /** False: the events have no `changes`, and the only snapshot is that of the beginning. */
   states: z.literal(false).optional(),
-  /** Lies use a class's own labels for its nodes. Traces up to version 0.11.0 lack it. */
-  learnsLabels: z.literal(true).optional(),
-  /** Lies to a class look inside headers. Traces up to version 0.12.0 lack it. */
-  readsHeaders: z.literal(true).optional(),
-  /** Lies are signed over what their receivers verify. Traces up to version 0.6.0 lack it. */
-  asksReceivers: z.literal(true).optional(),
   /** The nodes are classes, whose states are only what they observe. Traces up to 0.7.0 lack it. */
   hasOpaqueState: z.literal(true).optional(),
   /** Its late events are marked. Traces up to version 0.11.0 lack it. */
@@ -208,7 +201,7 @@ const verdictSchema = z.object({
   outcome: z.enum(['holds', 'violated', 'unknown']),
 });
 
-export const storyLineSchema = z.object({
+const storyLineSchema = z.object({
   /** Microseconds of virtual time. */
   at: z.number(),
   /** The index of the event that it describes; -1 is the start. */
@@ -269,7 +262,6 @@ export const footerSchema = z.object({
   host: z.record(z.string(), z.string()).optional(),
   /** For programs: the build of Node that ran them, such as `v20.19.0 linux-x64`. */
   nodeBuild: z.string().optional(),
-  ...markFields,
   /** In a trace without states: the hash of each node after the last event. */
   stateHashes: z.array(hash32).optional(),
   /** The rest of a run whose trace reached the size limit. The other fields end at that limit. */

@@ -14,7 +14,6 @@ import type { StoryData, TraceEvent, TraceFooter, TraceHeader, Verdict } from '.
 import { countOlderTwins } from './find.ts';
 import { indexLinks } from './links.ts';
 import { isMessage, Messages } from './messages.ts';
-import { CLASS_MARKS, PROGRAM_MARKS } from './marks.ts';
 import { NodeStates, stateHash } from './node-states.ts';
 import { own } from './own.ts';
 import { Rolling, rollSends } from './rolling.ts';
@@ -121,9 +120,6 @@ export class Recorder implements Observer {
       nodes: [...world.nodeIds],
       clients: world.clients.map(({ id }) => id),
       states: this.extent.states ? undefined : false,
-      ...(world.protocol.hasOpaqueState && world.adversary?.learnsLabels && { learnsLabels: true }),
-      ...(world.adversary?.readsHeaders === true && { readsHeaders: true }),
-      ...(world.adversary?.signsByFields === false && { asksReceivers: true }),
       ...(world.protocol.hasOpaqueState === true && { hasOpaqueState: true }),
       marksLate: true,
       ...(this.search !== null && { asPlayed: true }),
@@ -270,8 +266,6 @@ export class Recorder implements Observer {
       ...(this.search?.isOver === true && { endsFaults: true }),
       host: this.states?.host,
       nodeBuild: world.protocol.nodeBuild,
-      ...(world.protocol.nodeBuild !== undefined && PROGRAM_MARKS),
-      ...(world.config.disk.syncsSingly && CLASS_MARKS),
       stateHashes: this.extent.states || currentKind >= 0 ? undefined : world.nodes.map(stateHash),
     };
   }

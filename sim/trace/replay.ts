@@ -5,9 +5,6 @@ import {
   type FaultAction,
   type Observer,
   type World,
-  aliasKeysOf,
-  isFormerKey,
-  storedAliases,
   takeSteps,
 } from '../engine/index.ts';
 import type { SendRecord, Strategy, Violation } from '../engine/index.ts';
@@ -57,54 +54,30 @@ export interface ReplayReport {
 
 /**
  * Performs the events of a trace by name in a new world. It compares the time, sends and fault
- * result of each event, and all states at every snapshot and at the end.
+ * result of each event, and all states at every snapshot and at the end. `release` is the version
+ * that replays. Another release may keep other fields in a state, and describe a violation
+ * differently, so of its trace only the events and the id of the violated invariant count.
  */
-export function replayTrace(trace: Trace, makeWorld: MakeWorld): ReplayReport {
+export function replayTrace(
+  trace: Trace,
+  makeWorld: MakeWorld,
+  release = trace.header.engine,
+): ReplayReport {
   const watch = new Watch();
   const strategy = new ReplayStrategy(trace.header.order);
   strategy.load(trace.start.draws);
   const world = beginLike(trace.header, makeWorld(strategy, watch));
   indexLinks(world);
-  const divergence = follow(trace, world, strategy, watch);
+  const isExact = release === trace.header.engine;
+  const divergence =
+    follow(trace, world, strategy, watch, isExact) ?? compareEnd(trace, world, isExact);
   return {
     events: divergence === null ? trace.events.length : Math.max(0, divergence.index),
     hash: watch.value,
-    violation: asRecorded(world.violation, trace, divergence === null),
+    violation: world.violation,
     notAsked: ruleElsewhere(trace, world),
     divergence,
   };
-}
-
-/** Releases word these violations differently. For a user's own, today's words count. */
-const REWORDED = /^(?:raft|multi-paxos|pbft)\/|^consensus\/voting$/;
-
-/** A test may compare the violation with that of its trace, which has no key up to 0.5.0. */
-function asRecorded(
-  violation: Violation | null,
-  { footer }: Trace,
-  isSameRun: boolean,
-): Violation | null {
-  if (isSameRun && isRenamed(violation, footer?.violation)) return footer?.violation as Violation;
-  if (violation === null || !footer?.violation) return violation;
-  const { message, facts } = footer.violation as Violation;
-  const isReworded = isSameRun && REWORDED.test(violation.invariant);
-  const worded = isReworded ? { ...violation, message, facts } : violation;
-  const { key: _key, formerKey: _formerKey, aliases: _aliases, ...unnamed } = worded;
-  const { lacksHandler: _lacksHandler, ...recorded } = unnamed;
-  const { key, lacksHandler } = footer.violation;
-  if (key === undefined) return recorded;
-  if (key !== worded.key && !isFormerKey(footer.violation, worded)) return worded;
-  const aliases = storedAliases(aliasKeysOf(footer.violation));
-  return { ...recorded, key, ...aliases, ...(lacksHandler && { lacksHandler }) };
-}
-
-/** Up to version 0.6.0, the violation of a history had no name, and may show other operations. */
-function isRenamed(actual: Violation | null, recorded?: TracedViolation | null): boolean {
-  // Up to version 0.11.0, two plain invariants could share an id.
-  const isSame = actual?.message === recorded?.message && actual?.event === recorded?.event;
-  if (isSame && actual?.invariant.startsWith(`${recorded?.invariant}-`)) return true;
-  if (actual?.operations === undefined || !recorded || recorded.operations) return false;
-  return actual.invariant === recorded.invariant;
 }
 
 /** A digest that also remembers what the last event sent and did. */
@@ -133,6 +106,7 @@ function follow(
   world: World,
   strategy: ReplayStrategy,
   watch: Watch,
+  comparesStates: boolean,
 ): Divergence | null {
   const { events, header, snapshots, start } = trace;
   const names = [...world.nodeIds, ...world.clients.map(({ id }) => id)];
@@ -144,6 +118,7 @@ function follow(
   if (rolling.value !== watch.value) {
     return differs(-1, `at their start nodes ${compareSends(trace, start.sends, watch)}`);
   }
+  if (!comparesStates) return perform(0, events.length, trace, rolling, world, strategy, watch);
   let unchecked = 0;
   for (const snapshot of snapshots) {
     const to = snapshot.index + 1;
@@ -155,9 +130,9 @@ function follow(
   }
   const found = perform(unchecked, events.length, trace, rolling, world, strategy, watch);
   if (found !== null) return found;
-  if (header.states === false) return compareHashes(trace, world) ?? compareEnd(trace, world);
+  if (header.states === false) return compareHashes(trace, world);
   const last = events.length - 1;
-  return compareStates(stateAt(trace, last), world, unchecked, last) ?? compareEnd(trace, world);
+  return compareStates(stateAt(trace, last), world, unchecked, last);
 }
 
 function perform(
@@ -276,7 +251,7 @@ export function endLike({ events, footer }: Trace, world: World): void {
   const { reason, violation, counters, endsFaults } = footer;
   const wasAsked = reason === 'time' || reason === 'quiet' || violation !== null;
   if (!wasAsked) return;
-  // Version 0.6.0 ended the run at a wrong read, where a monitor now waits for the final reads.
+  // The recorded run was stopped at its last event, and did not reach its end.
   if (events.at(-1)?.violation !== undefined) return checkAtStop(world);
   giveInputs(world, { notBefore: counters.virtualUs, ...(endsFaults && { endsFaults }) });
   world.finish(reason !== 'quiet');
@@ -292,39 +267,28 @@ function ruleElsewhere({ footer }: Trace, world: World): string | null {
   return isRule && world.config.invariants.every(({ id }) => id !== broken) ? broken : null;
 }
 
-function compareEnd(trace: Trace, world: World): Divergence | null {
+function compareEnd(trace: Trace, world: World, isExact: boolean): Divergence | null {
   const { events, footer } = trace;
   if (footer === null) return null;
   endLike(trace, world);
-  const actual = own(world.violation);
-  if (same(withoutWording(world.violation), withoutWording(footer.violation))) return null;
-  if (isRenamed(world.violation, footer.violation)) return null;
-  if (hasOtherCounterexample(world.violation, trace)) return null;
-  // Earlier releases dated the violation of a history by the event at which they noticed it.
-  const noticed = world.violation && { ...world.violation, event: world.eventIndex, at: world.now };
-  if (same(withoutWording(noticed), withoutWording(footer.violation))) return null;
-  if (actual === null && ruleElsewhere(trace, world)) return null;
-  const list = describeDifferences(differences(footer.violation, actual), 'trace', 'run');
+  if (world.violation === null && ruleElsewhere(trace, world)) return null;
+  const [recorded, actual] = [footer.violation, world.violation];
+  if (recorded?.invariant !== actual?.invariant) {
+    const [before, now] = [recorded, actual].map((one) => one?.invariant ?? 'no invariant');
+    return differs(
+      events.length,
+      `the verdict differs: the run violates ${now}, the trace ${before}`,
+    );
+  }
+  if (!isExact || same(withoutWording(actual), withoutWording(recorded))) return null;
+  const list = describeDifferences(differences(recorded, own(actual)), 'trace', 'run');
   return differs(events.length, `the verdict differs: ${list.join('; ')}`);
 }
 
-const UP_TO_0_13 = /^0\.(?:\d|1[0-3])\./;
-
-/**
- * Up to version 0.13.0, a run spent more work on minimizing the counterexample of a history. So the
- * same violation may now list other operations, and have the date of another one.
- */
-function hasOtherCounterexample(actual: Violation | null, { header, footer }: Trace): boolean {
-  const recorded = footer?.violation;
-  if (recorded?.operations === undefined || actual?.invariant !== recorded.invariant) return false;
-  return UP_TO_0_13.test(header.engine);
-}
-
-/** Another version may word the same violation differently. */
+/** A user may reword a message, and each version of V8 words its errors differently. */
 function withoutWording(violation: Violation | TracedViolation | null): unknown {
   if (violation === null) return null;
   const facts = violation.facts.map(({ node, event }) => ({ node, event }));
-  // A newer version may store further keys.
   const { invariant, event, at, node, witness = null } = violation;
   return own({ invariant, event, at, node, witness, facts });
 }

@@ -12,7 +12,7 @@ import type { StoryData, Trace, Verdict } from './format.ts';
 import { beginLike } from './inputs.ts';
 import { indexLinks } from './links.ts';
 import { Recorder, verdictsOf, type About, type Extent } from './recorder.ts';
-import { endLike, replayTrace, type ReplayReport } from './replay.ts';
+import { endLike, replayTrace, type MakeWorld, type ReplayReport } from './replay.ts';
 import type { Sink } from './file/frames.ts';
 
 /** An observer that also wants to see the world before its first event. */
@@ -20,7 +20,7 @@ export interface RunObserver extends Observer {
   begin?(world: World): void;
   /** The scenario's schedule has ended, and the run goes on freely. */
   afterSchedule?(world: World): void;
-  /** The story to save in the trace of a violation. */
+  /** The story to save in the trace. */
   storyToSave?(): StoryData;
 }
 
@@ -82,6 +82,7 @@ export function* runInSlices(
   recorder?.begin(world);
   for (const observer of observers) observer.begin?.(world);
 
+  const story = () => observers.find((one) => 'storyToSave' in one)?.storyToSave?.();
   let script: PrefixFailure | null;
   let reason: EndReason = 'interrupted';
   try {
@@ -90,25 +91,24 @@ export function* runInSlices(
     if (script === null) reason = yield* continued(prepared, world, options, sliceEvents);
   } catch (error) {
     // The events before a limit show how it was reached.
-    if (error instanceof EndlessError) recorder?.finish(reason, settle(world, reason));
+    if (error instanceof EndlessError) recorder?.finish(reason, settle(world, reason), story());
     throw error;
   }
   const verdicts = settle(world, reason);
   const { events } = world.counters;
-  const teller = world.violation && observers.find((one) => 'storyToSave' in one);
-  const hash =
-    recorder?.finish(reason, verdicts, teller?.storyToSave?.()) ?? (digest as Digest).value;
+  const hash = recorder?.finish(reason, verdicts, story()) ?? (digest as Digest).value;
   const { violation, now: virtualUs } = world;
   return { world, reason, violation, verdicts, events, virtualUs, hash, script };
 }
 
-/** Strict replay of a trace in the world of its scenario. */
+/** Strict replay of a trace in the world of its scenario. See `replayTrace` for `release`. */
 export function replayPrepared(
   trace: Trace,
   prepared: Prepared,
   observers: readonly RunObserver[] = [],
+  release?: string,
 ): ReplayReport {
-  return replayTrace(trace, (strategy, observer) => {
+  const makeWorld: MakeWorld = (strategy, observer) => {
     const world = new World(
       recorded(trace, prepared),
       strategy,
@@ -116,7 +116,8 @@ export function replayPrepared(
     );
     for (const one of observers) one.begin?.(world);
     return world;
-  });
+  };
+  return replayTrace(trace, makeWorld, release);
 }
 
 export interface FollowedRun {

@@ -27,8 +27,8 @@ function raftWith(step: string, voters = "['n1']", atStart = ''): string {
 }
 
 /** A sync takes 10 ms, so the first write of the step ends at 110 ms. */
-function crashAt(ms: number, disk: object = {}): object {
-  return { disk: { sync_ms: 10, ...disk }, faults: [{ at: `${ms}ms`, crash: 'n1', for: '100ms' }] };
+function crashAt(ms: number): object {
+  return { disk: { sync_ms: 10 }, faults: [{ at: `${ms}ms`, crash: 'n1', for: '100ms' }] };
 }
 
 const ELECTED = 'campaign(); save(); tell(); lead(); save();';
@@ -39,7 +39,6 @@ slow.each([
   ['sends before it stores its term', 'campaign(); tell(); save(); lead(); save(); commit();', 105],
 ])('a sole voter is right if, in the step of its election, it %s', async (_, step, ms) => {
   expect(await run(raftWith(step), crashAt(ms))).toMatchObject({ code: 0 });
-  expect(await run(raftWith(step), crashAt(ms, { mixed_states: true }))).toMatchObject({ code: 1 });
 });
 
 slow('a leader that is appointed at its start is not asked for votes', async () => {
@@ -72,5 +71,4 @@ slow('the sole voter of a protocol may add another before its write ends', async
     observe: (s) => ({ ...s, electorates: [s.voters] }),
   };`;
   expect((await run(source, crashAt(105))).text).not.toContain('✗');
-  expect((await run(source, crashAt(105, { mixed_states: true }))).code).toBe(1);
 });

@@ -190,12 +190,11 @@ const QUOTING = moduleWith(
 );
 
 slow.each([
-  ['its own', 0, {}, 'true,true'],
-  ["a correct node's", 1, {}, 'true,false'],
-  ['its own, as in 0.12.0,', 0, { lies_ignore_headers: true }, 'false,true'],
-])('a Byzantine node changes %s vote in a proof', async (_whose, place, keys, valid) => {
+  ['its own', 0, 'true,true'],
+  ["a correct node's", 1, 'true,false'],
+])('a Byzantine node changes %s vote in a proof', async (_whose, place, valid) => {
   const lie = { message: 'n3<-n1 Proof', field: `votes.${place}.header.value`, add: 1 };
-  const network = { byzantine: ['n1'], ...keys };
+  const network = { byzantine: ['n1'] };
   const schedule = ['deliver n1<-n2 Vote', { lie }];
   const { text, trace } = await run(QUOTING, { ...LYING, network_assumptions: network, schedule });
   expect(text).toContain(`valid: ${valid}`);

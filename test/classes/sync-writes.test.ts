@@ -6,19 +6,18 @@ import { classProject, moduleWith } from './project.ts';
 const { run } = classProject();
 
 /** A sync takes 10 ms, and the classes begin to write at 100 ms. */
-function crashAt(ms: number, disk: object = {}): object {
+function crashAt(ms: number): object {
   return {
     cluster_config: { nodes: 1 },
-    disk: { sync_ms: 10, ...disk },
+    disk: { sync_ms: 10 },
     faults: [{ at: `${ms}ms`, crash: 'n1', for: '100ms' }],
   };
 }
 
-slow('a crash separates the second write from the third, except in an earlier run', async () => {
+slow('a crash separates the second write from the third', async () => {
   const source = moduleWith(`assert.notEqual(host.disk.read(), 2, 'half done');
     setTimeout(() => { [1, 2, 3].forEach(host.disk.writeSync); decisions.push(1); }, 100);`);
   expect((await run(source, crashAt(125))).text).toContain('half done');
-  expect((await run(source, crashAt(125, { grouped_writes: true }))).code).toBe(0);
 });
 
 const loneRaft = (store: string): string => `export default ({ id, disk, send }) => {

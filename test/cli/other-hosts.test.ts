@@ -57,7 +57,7 @@ slow('CRLF in a scenario and a program gives the same trace', async () => {
 slow('a replay that diverges names both builds of Node', async () => {
   const recorded = readTrace(await record('\n')).trace as Trace;
   expect(recorded.footer?.nodeBuild).toBe(NODE_BUILD);
-  const replay = (nodeBuild: string | undefined, ...flags: string[]) => {
+  const replay = (nodeBuild: string, ...flags: string[]) => {
     const footer = recorded.footer && { ...recorded.footer, nodeBuild };
     writeFileSync(trace, writeTrace({ ...recorded, footer }));
     return cli(['replay', trace, ...flags]);
@@ -71,10 +71,9 @@ slow('a replay that diverges names both builds of Node', async () => {
   const nodeBuilds = { recorded: other, actual: NODE_BUILD };
   expect(JSON.parse((await replay(other, '--json')).out)).toMatchObject({ nodeBuilds });
   expect((await replay(NODE_BUILD)).out).not.toContain('this is Node');
-  expect((await replay(undefined)).out).toContain("the host's Math");
 });
 
-slow("a trace without a build of Node gets the host's Math, also after a refresh", async () => {
+slow("with `host_details`, a program gets the host's Math", async () => {
   const inputs = Array.from({ length: 100 }, (_, i) => i / 70);
   const program = `const results = [${inputs.join()}].flatMap((x) => [Math.tanh(x), 1.1 ** x]);
     require('schism/observe').observe({ results });
@@ -90,12 +89,4 @@ slow("a trace without a build of Node gets the host's Math, also after a refresh
   Object.assign(recorded.header.scenario, { text, hash: textHash(text) });
   writeFileSync(trace, writeTrace(recorded));
   expect((await cli(['replay', trace])).code).toBe(4);
-
-  const footer = recorded.footer && { ...recorded.footer, nodeBuild: undefined };
-  writeFileSync(trace, writeTrace({ ...recorded, footer }));
-  expect((await cli(['replay', trace])).code).toBe(0);
-
-  write('math.cjs', program.replace('{}, 500', '{}, 300'));
-  expect((await cli(['trace', 'refresh', trace])).out).toContain('run again');
-  expect((await cli(['replay', trace])).code).toBe(0);
 });

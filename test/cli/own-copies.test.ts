@@ -7,7 +7,6 @@ import { slow } from '../helpers/slow.ts';
 const { run, search } = classProject();
 
 const TWO = { cluster_config: { nodes: 2 }, bounds: { restarts: 0 } };
-const COPYING = { ...TWO, network_assumptions: { shared_messages: false } };
 const EXHAUSTIVE = ['--strategy', 'exhaustive'];
 
 /** n1 has the timer `go` once. `holds` is the invariant of each node's state `s`. */
@@ -27,9 +26,9 @@ function protocolWith(state: string, members: string, holds: string): string {
 
 async function codesOf(source: string): Promise<number[]> {
   const outcomes = [
-    await run(source, COPYING),
-    await search(source, COPYING),
-    await search(source, COPYING, EXHAUSTIVE),
+    await run(source, TWO),
+    await search(source, TWO),
+    await search(source, TWO, EXHAUSTIVE),
   ];
   return outcomes.map(({ code }) => code);
 }
@@ -83,11 +82,6 @@ slow('an exhaustive search tells apart states that differ only in what they shar
     expect((await search(source.replace('HOLDS', holds), TWO, EXHAUSTIVE)).code).toBe(1);
 });
 
-slow('an earlier run keeps its shared messages', async () => {
-  const earlier = { ...TWO, network_assumptions: { shared_messages: true } };
-  expect((await run(changingOptions, earlier)).code).toBe(1);
-});
-
 slow('a recorded answer does not change with the state', async () => {
   const bank = protocolWith(
     'return { balances: {} };',
@@ -123,7 +117,7 @@ slow('a monitor without a hash is a gap of an exhaustive search', async () => {
 });
 
 describe('a copy at the border', () => {
-  const copied = <T>(value: T): T => acrossBorder({ copiesMessages: 'always' }, value);
+  const copied = <T>(value: T): T => acrossBorder({ copiesMessages: true }, value);
 
   test('shares what the original shares, however large it is', () => {
     const items = Array.from({ length: 100 }, (_, i) => ({ i }));

@@ -104,14 +104,6 @@ test("--out replaces the failure that it names, but never deletes a user's scena
   expect((await typed(`view --html raft.msgpack ${TRACE}`)).code).toBe(2);
 });
 
-slow('a search keeps the path under which version 0.10.0 saved its failure', async () => {
-  await typed(SEARCH);
-  const { savedBy: _, ...footer } = saved().footer ?? expect.unreachable();
-  writeFileSync(TRACE, writeTrace({ ...saved(), footer }));
-  await typed(SEARCH);
-  expect(files().filter((name) => name.endsWith('.msgpack'))).toEqual(['raft-7.msgpack']);
-});
-
 test.each(['this release', 'version 0.10.0'])(
   'a run names the failure of a search by %s',
   async (by) => {

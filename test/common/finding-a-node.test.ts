@@ -1,6 +1,7 @@
 /** A client finds a node that serves it, whatever the others answer and however it retries. */
 import { expect, test } from 'vitest';
-import { defaultClient, defaultRetry, earlierClient } from '../../protocols/common/index.ts';
+import { defaultClient, defaultRetry } from '../../protocols/common/index.ts';
+import { stayingClient } from '../../protocols/raft/mutants/staying-client.ts';
 import type { RetryConfig } from '../../protocols/common/index.ts';
 import type { ClientEffects, ClientProtocol, Response } from '../../sim/engine/index.ts';
 import { historyOf as recordedIn, type ClientHistory } from '../../sim/history/index.ts';
@@ -71,7 +72,7 @@ test.each(RETRIES)('with %j, it finds the one node of five that serves', (retry)
   const missed = (client: typeof defaultClient) =>
     clusters.filter((answers) => !isServed(client, answers, retry, 20));
   expect(missed(defaultClient)).toEqual([]);
-  expect(missed(earlierClient(defaultClient))).not.toEqual([]);
+  expect(missed(stayingClient)).not.toEqual([]);
 });
 
 test.each([true, false])('so does the client of a class (with roles: %s)', (hasRoles) => {
@@ -80,7 +81,6 @@ test.each([true, false])('so does the client of a class (with roles: %s)', (hasR
   const missed = (one: typeof client) =>
     RETRIES.flatMap((retry) => clusters.filter((answers) => !isServed(one, answers, retry, 25)));
   expect(missed(client)).toEqual([]);
-  expect(missed(client.earlier?.(client) ?? client)).not.toEqual([]);
 });
 
 function historyOf(fields: object, retry: object): ClientHistory {
@@ -132,7 +132,6 @@ slow.each([
   for (const retry_on of [['LEADER_NOT_FOUND'], ['QUORUM_UNREACHABLE']]) {
     const retry = { retry_on, attempt_timeout_ms: 200 };
     expect(servedIn(fields, retry)).toBe(3);
-    expect(servedIn(fields, { ...retry, earlier_client: true })).toBeLessThan(3);
   }
 });
 

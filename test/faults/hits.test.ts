@@ -36,12 +36,11 @@ test('a story tells no effect that a fault has not had', () => {
   expect(storyOf({ dns: 'n1' }, 1)).toContain('does not apply to these nodes');
 });
 
-test('a stored run keeps the old messages that hold up a fifo link', () => {
+test('no old message holds up a fifo link', () => {
   const faults = [{ at: '500ms', 'replay-old': 1 }];
   const sentWith = (keys: object): number => {
     const scenario = { name: 'old', ...RAFT, network_assumptions: { fifo: true }, ...keys };
     return runText(JSON.stringify(scenario), '1').counters.sent;
   };
   expect(sentWith({ faults })).toBe(sentWith({}));
-  expect(sentWith({ faults, earlier_faults: true })).not.toBe(sentWith({}));
 });

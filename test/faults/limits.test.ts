@@ -88,11 +88,10 @@ const clocks = (faults: object, options: object) => ({
 });
 
 slow.each(['timelines', 'aimed'])('%s keeps `clock` within 5 s', async (strategy) => {
-  const found = (marginMs: number, more?: object) =>
-    foundIn(CLOCKS, { ...clocks({ clock: 'n1' }, { marginMs }), ...more }, '--strategy', strategy);
+  const found = (marginMs: number) =>
+    foundIn(CLOCKS, clocks({ clock: 'n1' }, { marginMs }), '--strategy', strategy);
   expect(await found(5020)).toBeNull();
   expect(await found(4000)).toBe('nodes/close');
-  expect(await found(5020, { earlier_faults: true })).toBe('nodes/close');
 });
 
 test('a shrink moves no two jumps onto each other beyond that bound', () => {

@@ -168,5 +168,4 @@ test('a slow sync ends with its fault, but Raft must then recover', () => {
   const disk = 'disk: { nodes: [n1, n2, n3], problem: slow, by: 5s }';
   const test = `workload: { clients: 1 }\nduration: 6s\nfaults: [{ at: 1s, for: 1s, ${disk} }]\n`;
   expect(raft(test).violation).toBeNull();
-  expect(raft(`${test}earlier_faults: true`).violation?.invariant).toBe('raft/liveness');
 });

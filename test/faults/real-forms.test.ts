@@ -1,15 +1,11 @@
 /** Partitions that clients cross, writes that a fault cuts, and disks that start synced. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { assert, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { drawTimeline, permits, type Topology } from '../../sim/faults/index.ts';
 import { catalogue } from '../../sim/load/registry/index.ts';
-import { openAsWritten, subject } from '../../sim/load/run/index.ts';
-import { withoutDrawnFaults } from '../../sim/pipeline/find/fault-model.ts';
-import { openTrace } from '../../sim/pipeline/index.ts';
-import { recordWholeRun, withTimeline } from '../../sim/pipeline/save/as-scenario.ts';
+import { openAsWritten } from '../../sim/load/run/index.ts';
 import { tuned } from '../../sim/pipeline/find/tuning.ts';
-import { drawnTimeline } from '../../sim/scenario/index.ts';
 import { Rng } from '../../sim/search/rng.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
@@ -44,35 +40,6 @@ describe('drawn partitions (seed 1)', () => {
   test('cut clients off from servers that never talk to each other', () => {
     expect(drawn({ ...cluster, haveTalked: () => false })).toEqual(drawn());
   });
-});
-
-slow('the trace of a single run keeps its faults, with or without cluster forms', async () => {
-  const faults = ['partition', 'crash'] as never;
-  const stated = subject({
-    protocol: 'raft',
-    cluster_config: { nodes: 3 },
-    duration: '1s',
-    faults,
-  });
-  const hashes = new Set<string>();
-  const seeds = ['1', '2', '3', '4', '5', '6'];
-  for (const seed of seeds) {
-    for (const hasClusterForms of [false, true]) {
-      const timeline = {
-        faults: drawnTimeline(stated, seed, { hasClusterForms }),
-        durationUs: 1e6,
-      };
-      const run = withTimeline(withoutDrawnFaults(stated), seed, timeline);
-      assert(run);
-      const trace = recordWholeRun({ ...run, text: stated.text }, seed)?.trace;
-      assert(trace?.footer);
-      const header = { ...trace.header, ...(!hasClusterForms && { engine: '0.5.0' }) };
-      const again = recordWholeRun(await openTrace({ ...trace, header }), seed);
-      expect(again?.trace.footer?.hash).toBe(trace.footer.hash);
-      hashes.add(trace.footer.hash);
-    }
-  }
-  expect(hashes.size).toBeGreaterThan(seeds.length);
 });
 
 describe('a fault during a write of 20,000 bytes (seed 1)', () => {

@@ -2,14 +2,10 @@
 import { expect, test } from 'vitest';
 import { signAs } from '../../sim/engine/index.ts';
 import { Memory } from '../../sim/faults/byzantine/memory.ts';
-import { RecordSignatures } from '../../sim/faults/byzantine/record-signatures.ts';
 import { resigned } from '../../sim/faults/byzantine/signatures.ts';
 import { faultText } from '../../sim/faults/index.ts';
 import { subject } from '../../sim/load/run/index.ts';
-import { joinParts, readTrace } from '../../sim/trace/index.ts';
-import { storedTrace } from '../../sim/earlier/index.ts';
-import { asStored } from '../../sim/pipeline/as-recorded.ts';
-import { replayPrepared, runScenario } from '../../sim/trace/run-scenario.ts';
+import { runScenario } from '../../sim/trace/run-scenario.ts';
 import { notaries, type NotaryState } from '../helpers/notary.ts';
 import { echoWorld } from '../helpers/worlds/echo.ts';
 
@@ -37,23 +33,6 @@ test.each([
   expect(state.votes['n1']?.value).toBe(value);
 });
 
-test('a trace replays with the signing that recorded it', () => {
-  const target = withAlteredVote({ field: 'value', value: 'b' });
-  const about = { engine: 'test', file: 'x.yaml', text: target.text, mutants: [] };
-  const hashes = [true, false].map((signsByFields) => {
-    const prepared = target.prepare('1');
-    Object.assign(prepared.world.adversary ?? {}, { signsByFields });
-    const parts: Uint8Array[] = [];
-    runScenario(prepared, { record: { about, sink: (part) => void parts.push(part) } });
-    const { trace } = readTrace(joinParts(parts));
-    const recorded = trace && asStored(storedTrace(trace), target, 'replay');
-    const report = recorded && replayPrepared(trace, recorded.prepare('1'));
-    expect(report?.divergence).toBeNull();
-    return report?.hash;
-  });
-  expect(hashes[0]).not.toBe(hashes[1]);
-});
-
 test('a scripted request stays valid inside a lie', () => {
   const schedule = [
     'request n1 put x 1',
@@ -64,22 +43,6 @@ test('a scripted request stays valid inside a lie', () => {
   const pbft = subject({ protocol: 'pbft', cluster_config: { nodes: 4 }, ...scripted, schedule });
   expect(runScenario(pbft.prepare('1')).script).toBeNull();
 });
-
-test.each<string[]>([['b'], ['b', 'c'], ['c', 'b', 'd']])(
-  'a vote to a class is signed for the last of its lies (case %#)',
-  (...values) => {
-    const lies = values.map((value) => ({
-      lie: { message: 'n2<-n1 Vote', field: 'value', value },
-    }));
-    const schedule = ['deliver n1<-n1 Propose', ...lies, 'deliver n2<-n1 Vote'];
-    const prepared = notaries(4, 'none', { ...scripted, schedule }).prepare('1');
-    Object.assign(prepared.world.adversary ?? {}, { openSignatures: new RecordSignatures() });
-    const { world } = runScenario(prepared);
-    const vote = { type: 'Vote', value: values.at(-1) ?? '' };
-    const state = world.nodes[1]?.state as NotaryState;
-    expect(state.votes['n1']).toEqual({ ...vote, signature: signAs(world, 'n1', vote) });
-  },
-);
 
 test.each<[object, { value: string }]>([
   [{ value: 'b' }, { value: 'b' }],

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { afterEach, expect, onTestFinished, vi, type TestContext } from 'vitest';
 import { installedCommand } from '../../sim/programs/linux/index.ts';
 import { Stepper } from '../../sim/programs/linux/stepper.ts';
-import { readTrace, writeTrace, type Trace, textHash } from '../../sim/trace/index.ts';
+import { readTrace, writeTrace, type Trace } from '../../sim/trace/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
 import { runAlone } from './run-alone.ts';
@@ -47,33 +47,27 @@ slow('an install changes no size, time or inode number that a node sees', async 
   expect((await runAlone(script)).lines).toEqual(before.lines);
 });
 
-slow(
-  'an earlier trace replays, and one that diverges names what an install has added',
-  async ({ skip }) => {
-    needsExecutables(skip);
-    written('lists.sh', '#!/bin/sh\nls /usr /proc\ncat /etc/schism-absent\nstat -c %i /usr\n');
-    const path = join(folder, 'one.msgpack');
-    const setting = 'machine: { host_details: true, minimal_proc: true }\n';
-    await cli(['run', scenarioOf('{ run: ./lists.sh }', setting), '--out', path]);
-    const { trace } = readTrace(readFileSync(path)) as { trace: Trace };
-    const { scenario } = trace.header;
-    const text = scenario.text.replace(setting, '');
-    Object.assign(scenario, { text, hash: textHash(text) });
-    const host = trace.footer?.host ?? {};
-    expect(host['/etc/schism-absent']).toBe('unreadable');
-    expect(host['/usr/']).toHaveLength(64);
-    const replayWith = (facts: object): ReturnType<typeof cli> => {
-      Object.assign(host, facts);
-      writeFileSync(path, writeTrace(trace));
-      return cli(['replay', path]);
-    };
-    expect(await replayWith({ kernel: '2' })).toMatchObject({ code: 0 });
-    const { code, out } = await replayWith({ kernel: '3', '/usr/': '0', '/bin/sh': 'unreadable' });
-    expect(code).toBe(4);
-    expect(out).toContain('the folder /usr/ has other files');
-    expect(out).toContain('/bin/sh is new');
-  },
-);
+slow('a trace that diverges names what an install has added', async ({ skip }) => {
+  needsExecutables(skip);
+  written('lists.sh', '#!/bin/sh\nls /usr /proc\ncat /etc/schism-absent\nstat -c %i /usr\n');
+  const path = join(folder, 'one.msgpack');
+  await cli(['run', scenarioOf('{ run: ./lists.sh }'), '--out', path]);
+  const { trace } = readTrace(readFileSync(path)) as { trace: Trace };
+  const host = trace.footer?.host ?? {};
+  expect(host['/etc/schism-absent']).toBe('unreadable');
+  expect(host['/usr/']).toHaveLength(64);
+  const replayWith = (facts: object): ReturnType<typeof cli> => {
+    Object.assign(host, facts);
+    writeFileSync(path, writeTrace(trace));
+    return cli(['replay', path]);
+  };
+  expect(await replayWith({})).toMatchObject({ code: 0 });
+  written('lists.sh', '#!/bin/sh\nls /usr\n');
+  const { code, out } = await replayWith({ kernel: '3', '/usr/': '0', '/bin/sh': 'unreadable' });
+  expect(code).toBe(4);
+  expect(out).toContain('the folder /usr/ has other files');
+  expect(out).toContain('/bin/sh is new');
+});
 
 slow('a stepper whose clock goes back is a bug of the simulator', async ({ skip }) => {
   needsExecutables(skip);

@@ -164,10 +164,9 @@ property('a failpoint hits the n-th call that matches its pattern', hits, (trial
   for (let step = 0; step < trial.steps; step++) {
     const call = trial.pick(['write', 'write', 'sync']);
     const path = textOf(['a', 'b']);
-    const canStall = trial.oneIn(2);
-    const counts = call === 'write' && pattern.test(path) && (canStall || effect !== 'stall');
+    const counts = call === 'write' && pattern.test(path);
     const isHit = counts && --left === 0;
-    assert.equal(calls.add(call, path, canStall)?.hit, isHit ? path : undefined);
+    assert.equal(calls.add(call, path)?.hit, isHit ? path : undefined);
     assert.equal(calls.failpoints[0]?.left, Math.max(left, 0));
     trial.reach('hit', isHit);
   }

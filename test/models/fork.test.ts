@@ -48,7 +48,7 @@ function otherThan(value: unknown): unknown {
 const parts: readonly (readonly [name: string, create: () => object, shared: string[]])[] = [
   ['a world', () => echoWorld({ clients: 1 }).world, [
     'protocol', 'options', 'nodeIds', 'actorIndex', 'decisionsSoFar', 'struck', 'hits', 'spans',
-    'exits', 'noted', 'watched', 'lastFault', 'excused', 'outcomes', 'heldParts', 'usage',
+    'exits', 'noted', 'lastFault', 'excused', 'outcomes', 'heldParts', 'usage',
     'violation', 'known',
   ]],
   ['a node', () => new NodeRuntime('n1', 0, {}), [

@@ -8,7 +8,9 @@ import { subjectOf } from '../../sim/load/run/subject.ts';
 import type { MutantEntry } from '../../sim/scenario/index.ts';
 import { violated } from './scripts.ts';
 
-const ids = (entry.corrections ?? []).flatMap(({ mutant }) => mutant ?? []);
+const ids = entry.mutants
+  .filter(({ sources }) => sources.some((source) => source.includes('Schism')))
+  .map(({ id }) => id);
 
 /** A bug that is part of a wider one, which fails its script too. */
 const includedIn: Readonly<Record<string, string>> = {

@@ -70,17 +70,10 @@ describe.skipIf(!canRun)('a Linux executable', () => {
     },
   );
 
-  test('has the names of Linux, and with minimal_proc those of Schism 0.7.0', async () => {
+  test('has the names of Linux', async () => {
     const script = source('names.py');
     const real = execFileSync(script, { encoding: 'utf8' }).trimEnd().split('\n');
-    const linesWith = async (settings: Parameters<typeof runAlone>[1]): Promise<string[]> =>
-      (await runAlone(script, settings)).lines.join('\n').split('\n');
-    expect(await linesWith({})).toEqual(real);
-    expect(await linesWith({ harsh: { minimal_proc: true } })).toEqual([
-      '/usr/',
-      'child python python',
-      'successor chosen chosen',
-    ]);
+    expect((await runAlone(script)).lines.join('\n').split('\n')).toEqual(real);
   });
 
   test.each([

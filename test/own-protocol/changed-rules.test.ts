@@ -41,7 +41,7 @@ import { idMutants } from '../../protocols/unique-ids/mutants.ts';
 import type { AnyProtocol, ClientProtocol, Mutant } from '../../sim/engine/index.ts';
 import { catalogue as builtIns } from '../../sim/load/registry/index.ts';
 import { subject } from '../../sim/load/run/subject.ts';
-import { prepare, type ScenarioInput } from '../../sim/scenario/index.ts';
+import { prepare, type ProtocolEntry, type ScenarioInput } from '../../sim/scenario/index.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
 import { slow } from '../helpers/slow.ts';
 
@@ -109,10 +109,13 @@ function runsOf({ name, withRules }: Exported, { id, rules, minNodes }: Ruled) {
     max_events: 300,
   };
   const { scenario, catalogue } = subject(written, { protocol: withRules(rules) });
-  // Unlike `mutants`, `earlier_bugs` leaves the checks and the options as the module has them.
-  const hashWith = (protocol: string, bugs: string[]): string =>
-    runScenario(prepare({ ...scenario, protocol, earlier_bugs: bugs }, { seed: SEED, catalogue }))
-      .hash;
+  // The key `mutants` would also change the checks and the options.
+  const hashWith = (name: string, bugs: string[]): string => {
+    const entry = catalogue.protocols.get(name) as ProtocolEntry;
+    const protocols = new Map([[name, { ...entry, create: () => entry.create(bugs) }]]);
+    const options = { seed: SEED, catalogue: { ...catalogue, protocols } };
+    return runScenario(prepare({ ...scenario, protocol: name }, options)).hash;
+  };
   return {
     inModule: () => hashWith(written.protocol, []),
     byName: () => hashWith(name, [id]),

@@ -7,20 +7,15 @@ test.each([
   ['put k 1', 'Store'],
   ['get k', 'Fetch'],
 ])('%s succeeds once the only silent owner has left', (request, message) => {
-  const answerWith = (earlier_bugs: string[]) => {
-    const world = played({
-      protocol: 'consistent-hashing',
-      cluster_config: { nodes: 2 },
-      disk: { sync_ms: 0 },
-      schedule: [`request n1 ${request}`, `drop n2<-n1 ${message}`, 'request n2 leave-ring'],
-      duration: '1s',
-      earlier_bugs,
-    });
-    expect(world.violation).toBeNull();
-    return world.nodes[0]?.scriptAnswers?.[0]?.response;
-  };
-  expect(answerWith([])).toMatchObject({ type: 'ok' });
-  expect(answerWith(['ring-quorum-not-recounted'])).toMatchObject({ code: 'QUORUM_UNREACHABLE' });
+  const world = played({
+    protocol: 'consistent-hashing',
+    cluster_config: { nodes: 2 },
+    disk: { sync_ms: 0 },
+    schedule: [`request n1 ${request}`, `drop n2<-n1 ${message}`, 'request n2 leave-ring'],
+    duration: '1s',
+  });
+  expect(world.violation).toBeNull();
+  expect(world.nodes[0]?.scriptAnswers?.[0]?.response).toMatchObject({ type: 'ok' });
 });
 
 test.each(['k1', 'k2', 'k3'])('{nodes:1} is the node that stores %s', (key) => {

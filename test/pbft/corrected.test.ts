@@ -1,6 +1,5 @@
 /** Each bug of an earlier release does its harm with its mutant, and none without it. */
 import { describe, expect, test } from 'vitest';
-import { corrections } from '../../protocols/pbft/entry-corrections.ts';
 import { fetchedFromLiar } from '../../protocols/pbft/mutants/corrected.ts';
 import { committed, executedWithoutN3, prepared } from '../../protocols/pbft/mutants/mutant.ts';
 import { LIVE, SERVED, VALIDITY } from '../../protocols/pbft/mutants/mutant.ts';
@@ -45,8 +44,10 @@ function outcome(scenario: { seed?: unknown; [key: string]: unknown }): string |
 }
 
 /** No script can make a primary park requests, so parking.test.ts has that witness. */
-const scripted = corrections
-  .flatMap(({ mutant }) => mutant ?? [])
+const scripted = mutants()
+  .filter(({ protocol }) => protocol === 'pbft')
+  .filter(({ sources }) => sources.some((source) => source.startsWith('Schism')))
+  .map(({ id }) => id)
   .filter((id) => id !== 'pbft-parked-request-restarts-timer');
 
 describe.each(scripted)('%s', (id) => {

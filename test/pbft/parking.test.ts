@@ -9,7 +9,6 @@ import { signOrder } from '../../protocols/pbft/signatures.ts';
 import type { PbftState } from '../../protocols/pbft/state.ts';
 import { run, timed, World } from '../../sim/engine/index.ts';
 import { subject } from '../../sim/load/run/subject.ts';
-import { runScenario } from '../../sim/trace/run-scenario.ts';
 import { runText } from '../helpers/scenario-run.ts';
 import { slow } from '../helpers/slow.ts';
 
@@ -138,28 +137,15 @@ describe('a primary that parks requests (seed 1)', () => {
 });
 
 describe('a backup that catches up while other clients keep asking', () => {
-  const catchingUp = (more: string): string => `
+  const catchingUp = `
 protocol: pbft
 options: { checkpoint_interval: 128, max_batch: 1, status_ms: 200 }
 cluster_config: { nodes: 4 }
 workload: { clients: 40, arrivals: { kind: closed, pause_min: 1500ms, pause_max: 2500ms } }
 faults: [{ at: 2s, crash: n4, for: 1500ms }]
-duration: 5s
-${more}`;
+duration: 5s`;
 
   slow.each(['1', '2'])('stays in its view (seed %s)', (seed) => {
-    expect(viewsOf(runText(catchingUp(''), seed))).toEqual([0, 0, 0]);
-  });
-
-  slow('has the run of 0.13.0 with the mutant, and another without it (seed 2)', () => {
-    const hashWith = (bugs: string): string => {
-      const more = `
-network_assumptions: { loss: 0.05 }
-earlier_faults: true
-earlier_bugs: ${bugs}`;
-      return runScenario(subject(catchingUp(more)).prepare('2')).hash;
-    };
-    expect(hashWith(`[${PARKED}]`)).toBe('49956d8c20f2fc32');
-    expect(hashWith('[]')).not.toBe('49956d8c20f2fc32');
+    expect(viewsOf(runText(catchingUp, seed))).toEqual([0, 0, 0]);
   });
 });

@@ -99,15 +99,6 @@ slow('run does not blame a fault for a service that also stops without one', asy
   expect(await byRun(file)).toContain('inconclusive stops-without-faults');
 });
 
-slow.each([
-  ['performance.now', 'fails only as Schism simulated it before 0.10.0'],
-  ['Date.now', 'still fails'],
-])('a file of 0.9.0 whose program needs two readings of %s to differ', async (clock, answer) => {
-  const test = await testOf(`setTimeout(() => { if (${clock}() === ${clock}()) throw 1; }, 200);`);
-  const text = savedText(test, { duration: '1s' }).replace('fineClocks: true\n', '');
-  expect(await answerTo(text, test)).toContain(answer);
-});
-
 slow("a file's ended checks do not undo one that the test has ended since", async () => {
   const test = await testOf("setTimeout(() => { throw Error('no data'); }, 20_000);");
   const text = savedText(test, { duration: '30s', checked_until: { 'programs/comes-back': '9s' } });

@@ -7,12 +7,8 @@ const READER = `const clocks = [process.hrtime.bigint, () => String(process.hrti
   const count = (read) => new Set(Array.from({ length: 500 }, () => read())).size;
   console.log(clocks.map(count).join());`;
 
-test.each([
-  [false, 'app: 500,500,500,500,1'],
-  [true, 'app: 1,1,1,1,1'],
-])('with still_clocks: %s, 500 readings have this many values', async (isStill, line) => {
-  const { said } = await runPrograms({ app: READER }, { machine: { still_clocks: isStill } });
-  expect(said).toEqual([line]);
+test('500 readings have 500 values, except those of Date.now', async () => {
+  expect((await runPrograms({ app: READER })).said).toEqual(['app: 500,500,500,500,1']);
 });
 
 test('replicas measure different times, and none finds its timer early', async () => {

@@ -1,7 +1,6 @@
 /** Runs in which release 0.12.0 gave a wrong answer or accused a correct Raft. */
 import { describe, expect, test } from 'vitest';
 import type { ClientState } from '../../protocols/common/client.ts';
-import { raftCorrections } from '../../protocols/raft/entry-corrections.ts';
 import { resolvedOptions } from '../../protocols/raft/entry-options.ts';
 import { driftBoundPpm } from '../../protocols/raft/options.ts';
 import { raftEntry } from '../../protocols/raft/entry.ts';
@@ -107,18 +106,6 @@ describe('the clock bound of a lease', () => {
         { at: '7s', isolate: '{leader}' },
       ],
     });
-  });
-
-  test('of an old trace is restored by a mutant only if it was 30 ms', () => {
-    const mutantsFor = (written: Record<string, unknown>, latencyMs: number) =>
-      raftCorrections
-        .filter((one) => one.bug.includes('clock_bound_ms'))
-        .filter((one) => one.affects?.(written, { ...USUAL_FACTS, latencyMs }))
-        .map(({ mutant }) => mutant);
-    expect(mutantsFor(long, 10)).toEqual(['lease-bound-ignores-timeout']);
-    expect(mutantsFor(long, 100)).toEqual([undefined]);
-    expect(mutantsFor({ ...long, clock_bound_ms: 600 }, 10)).toEqual([]);
-    expect(mutantsFor({ ...long, reads: 'log' }, 10)).toEqual([]);
   });
 });
 
@@ -243,10 +230,10 @@ describe('a learner does not keep clients from the leader', () => {
       options: { members: ['n1', 'n3', 'n4'], check_quorum: true },
       network_assumptions: { latency_ms: 10, shape: 'fixed' },
       workload: { clients: 3, operations: 'register' },
-      // Today's client would leave such a circle by itself.
-      retry: { max_delay_ms: 50, earlier_client: true },
+      retry: { max_delay_ms: 50 },
       duration: '3s',
-      mutants,
+      // The right client would leave such a circle by itself.
+      mutants: [...mutants, 'client-never-leaves'],
       schedule: [
         'expire n1 election',
         'run 100ms',

@@ -48,6 +48,8 @@ slow.each(['raft', 'commit-over-raft'])(
     const most = 2 * sent({ faults: [delay] });
     const faults = [duplicate, delay];
     expect(sent({ faults })).toBeLessThan(most);
-    expect(sent({ faults, earlier_bugs: ['probes-multiply'] })).toBeGreaterThan(most);
+    if (protocol !== 'raft') return;
+    const mutant = { mutants: ['probes-multiply'], skip: [PROBES] };
+    expect(sent({ faults, ...mutant })).toBeGreaterThan(most);
   },
 );

@@ -2,7 +2,6 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { asRecorded, storedTrace } from '../../sim/earlier/index.ts';
 import { World, timed } from '../../sim/engine/index.ts';
 import { subjectOf } from '../../sim/load/run/subject.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
@@ -47,10 +46,6 @@ describe.each(files)('the trace of $protocol/$id', ({ protocol, id, trace }) => 
     const run = runScenario(subject.prepare(seed));
     expect(run.script).toBeNull();
     expect(run.hash).toBe(trace.footer?.hash);
-  });
-
-  test('needs no bug or behaviour of an earlier release (else run make.ts --again)', () => {
-    expect(asRecorded(storedTrace(trace), subject, 'replay')).toEqual([]);
   });
 
   test('violates nothing, or cannot happen, without the mutant', () => {

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
 const here = import.meta.dirname;
-const MAY_CHANGE = /^(?:README\.md|hashes\.txt|[\w-]+\.test\.ts)$/;
+const MAY_CHANGE = /^(?:README\.md|hashes\.txt|samples\.ts|[\w-]+\.test\.ts)$/;
 
 test('every file of a release has its recorded hash (else restore it; do not record anew)', () => {
   const below = (folder: string) =>

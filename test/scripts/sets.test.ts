@@ -12,7 +12,7 @@ const all = linesOf('test');
 
 test('every file that is named like a test has a tier', () => {
   // A `project` is a user's folder, whose tests an outside test starts.
-  const ignore = ['**/node_modules/**', '**/project/**'];
+  const ignore = ['**/node_modules/**', '**/project/**', 'test/released/*/*/**'];
   const named = globSync('test/**/*.{test,spec,outside}.*', { ignore });
   const inTier = new Set(all.map((line) => line.replace(/^\S+ /, '')));
   expect(named.filter((path) => !inTier.has(path))).toEqual([]);

@@ -164,10 +164,6 @@ export const layers: readonly Layer[] = [
     packages: ['@msgpack/msgpack', 'crc-32', 'immer', 'yaml', 'zod'],
   },
   {
-    folder: 'sim/earlier',
-    may: ['type sim/trace', 'type sim/faults', ...sim('scenario values engine')],
-  },
-  {
     folder: 'sim/report/story',
     may: [
       ...sim('cluster wire trace metrics scenario faults history values engine io package'),
@@ -202,7 +198,6 @@ export const layers: readonly Layer[] = [
     folder: 'sim/load/run',
     may: [
       ...sim('advisor registry cluster compiled trace scenario faults history values engine io'),
-      'sim/earlier',
       'type sim/programs/classes',
       'type sim/reasons',
     ],
@@ -218,7 +213,7 @@ export const layers: readonly Layer[] = [
     folder: 'sim/report/viewer',
     may: [
       ...sim('run registry compiled scenario search shrink story faults trace engine package io'),
-      ...sim('earlier reasons values look'),
+      ...sim('reasons values look'),
       'protocols',
       'invariants',
     ],
@@ -226,13 +221,13 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/report',
-    may: sim('viewer story shrink earlier registry trace scenario faults engine io'),
+    may: sim('viewer story shrink registry trace scenario faults engine io'),
   },
   {
     folder: 'sim/pipeline',
     may: [
       ...sim('report story shrink search model-checker run registry trace scenario faults'),
-      ...sim('earlier evidence rules reasons history values engine threads io package cluster'),
+      ...sim('evidence rules reasons history values engine threads io package cluster'),
     ],
     packages: ['pure-rand', 'zod'],
   },

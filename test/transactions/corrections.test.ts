@@ -89,22 +89,17 @@ describe('two- and three-phase commit', () => {
   test.each(['two-phase-commit', 'three-phase-commit'])(
     '%s commits although a read-only shard gets Prepare again while another syncs',
     (protocol) => {
-      const valueOfY = (earlier_bugs: string[]) => {
-        const world = play({
-          protocol,
-          options: { placement: { x: 'n2', y: 'n3' }, resend_ms: 5, patience: 100, attempts: 5 },
-          cluster_config: { nodes: 3 },
-          network_assumptions: { latency_ms: 10, fifo: true },
-          disk: { sync_ms: 40 },
-          duration: '2s',
-          schedule: ['request n1 txn ops=r:x,append:y:1'],
-          earlier_bugs,
-        });
-        expect(world.violation).toBeNull();
-        return (stateAt(world, 2) as CommitState).values.get('y');
-      };
-      expect(valueOfY(['commit-reader-refuses'])).toBeUndefined();
-      expect(valueOfY([])).toEqual([1]);
+      const world = play({
+        protocol,
+        options: { placement: { x: 'n2', y: 'n3' }, resend_ms: 5, patience: 100, attempts: 5 },
+        cluster_config: { nodes: 3 },
+        network_assumptions: { latency_ms: 10, fifo: true },
+        disk: { sync_ms: 40 },
+        duration: '2s',
+        schedule: ['request n1 txn ops=r:x,append:y:1'],
+      });
+      expect(world.violation).toBeNull();
+      expect((stateAt(world, 2) as CommitState).values.get('y')).toEqual([1]);
     },
   );
 
@@ -217,21 +212,16 @@ describe('commit over Raft', () => {
   });
 
   test('every request follows the hint to the leader at once', () => {
-    const rowAfter = (earlier_bugs: string[]) => {
-      const schedule = ['fire n2 inner/g1/election/', 'run 50ms', 'request n3 txn ops=append:x:1'];
-      const world = play({
-        protocol: 'commit-over-raft',
-        options: { groups: { g1: ['n1', 'n2'] }, raft: { election_timeout_ms: [5000, 6000] } },
-        cluster_config: { nodes: 3 },
-        network_assumptions: { latency_ms: 2 },
-        schedule: [...schedule, 'run 150ms'],
-        after_schedule: 'stop',
-        earlier_bugs,
-      });
-      return rowAt(world, 'x', 1);
-    };
-    expect(rowAfter(['txn-one-redirect'])).toBeNull();
-    expect(rowAfter([])).toEqual({ value: [1], lock: null });
+    const schedule = ['fire n2 inner/g1/election/', 'run 50ms', 'request n3 txn ops=append:x:1'];
+    const world = play({
+      protocol: 'commit-over-raft',
+      options: { groups: { g1: ['n1', 'n2'] }, raft: { election_timeout_ms: [5000, 6000] } },
+      cluster_config: { nodes: 3 },
+      network_assumptions: { latency_ms: 2 },
+      schedule: [...schedule, 'run 150ms'],
+      after_schedule: 'stop',
+    });
+    expect(rowAt(world, 'x', 1)).toEqual({ value: [1], lock: null });
   });
 
   test.each<object>([

@@ -120,8 +120,8 @@ slow.each(liveProtocols)('a link repeats a session of %s that went back and fort
       played.act(offered[pick % offered.length] as Action);
     }
     const { past, nowUs, scene } = played.moment();
-    const opened = new Session(setup);
-    replay(opened, parseLink(linkOf({ past, nowUs })) as Link);
+    const link = parseLink(linkOf({ past, nowUs })) as Link;
+    const opened = replay(() => new Session(setup), link).session;
     expect(opened.moment().scene.nodes).toEqual(scene.nodes);
     expect(opened.world.eventIndex).toBe(played.world.eventIndex);
   });

@@ -1,6 +1,5 @@
 /** Forks continue a run with edits, and their exported files reproduce them. */
 import { expect, test } from 'vitest';
-import { storedTrace as storedRunOf } from '../../sim/earlier/index.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { openScenario } from '../../sim/load/run/open.ts';
 import { packageVersion } from '../../sim/support/package/index.ts';
@@ -20,13 +19,9 @@ function wholeTrace(bytes: Uint8Array): Trace {
 
 function forkAt(trace: Trace, at: number, edits: Edit[], onward: Continuation) {
   const { header, start, events } = trace;
-  const stored = storedRunOf(trace);
   const before = events.slice(0, at + 1);
   const after = events.slice(at + 1);
-  return answer(
-    { type: 'fork', header, stored, start, before, edits, onward, after },
-    packageVersion(),
-  );
+  return answer({ type: 'fork', header, start, before, edits, onward, after }, packageVersion());
 }
 
 /** Checks that the fork's trace replays identically, and returns it. */

@@ -181,13 +181,12 @@ slow('two runs are aligned by name: first the common part, then each event once'
   const other = opened(await recorded(scenarioText('split-brain'), '42'));
   const same = align(store, other);
   expect(same.divergence).toBe(store.count);
-  const { header, stored, start } = figure8;
+  const { header, start } = figure8;
   const edits = [{ type: 'drop', event: identityOf(figure8.event(20)) } as const];
   const [before, after] = [figure8.slice(0, 20), figure8.slice(20, figure8.count)];
   const request = {
     type: 'fork',
     header,
-    stored,
     start,
     before,
     edits,

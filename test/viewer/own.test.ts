@@ -3,7 +3,6 @@
  */
 import { runInThisContext } from 'node:vm';
 import { expect, test } from 'vitest';
-import { storedTrace } from '../../sim/earlier/index.ts';
 import { panelFor } from '../../sim/report/viewer/model/panel.ts';
 import { ownScript } from '../../sim/report/viewer/own-script.ts';
 import { readTrace } from '../../sim/trace/index.ts';
@@ -34,7 +33,6 @@ async function forkOfLock(): Promise<ForkRequest> {
   return {
     type: 'fork',
     header,
-    stored: storedTrace(trace),
     start,
     before,
     edits,

@@ -11,11 +11,11 @@ import { slow } from '../helpers/slow.ts';
 let runs = 0;
 
 function prober(store: Store) {
-  const { header, stored, start } = store;
+  const { header, start } = store;
   const events = store.slice(0, store.count);
   const run = runs++;
   return (step: number): Probed => {
-    const result = probe({ type: 'probe', run, shown: [run], header, stored, start, events, step });
+    const result = probe({ type: 'probe', run, shown: [run], header, start, events, step });
     if (result.type === 'failed') throw new Error(result.problem);
     return result;
   };
@@ -27,10 +27,10 @@ async function replay(text: string) {
 }
 
 function fork(store: Store, step: number, edit: Edit) {
-  const { header, stored, start } = store;
+  const { header, start } = store;
   const before = store.slice(0, step + 1);
   return answer(
-    { type: 'fork', header, stored, start, before, edits: [edit], onward: 'run', after: [] },
+    { type: 'fork', header, start, before, edits: [edit], onward: 'run', after: [] },
     '',
   );
 }

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { replayStory } from '../../sim/report/replay-story.ts';
 import { arrowTo } from '../../sim/report/viewer/model/arrows.ts';
 import { drawnSteps } from '../../sim/report/viewer/model/drawn-steps.ts';
+import { withStory } from '../../sim/trace/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
 import { opened } from './examples.ts';
@@ -21,10 +22,13 @@ test('a shrunk trace has its story, and a cut one has none', () => {
   expect(replayStory(bytes.subarray(0, -20))).toBeNull();
 });
 
-slow("a protocol of one's own is run for its story only with --story", async () => {
+slow("a protocol of one's own is run for a missing story only with --story", async () => {
   const input =
     'name: lock\nprotocol: ./test/examples/lock.ts\ncluster_config: { nodes: 2 }\nseed: 1';
   await cli(['run', '-', '--out', trace], { input });
+  await cli(['view', '--html', html, trace]);
+  expect(readFileSync(html, 'utf8').includes('"text":"Final state: ')).toBe(true);
+  writeFileSync(trace, withStory(readFileSync(trace), null));
   await cli(['view', '--html', html, trace]);
   expect(readFileSync(html, 'utf8').includes('"story":null')).toBe(true);
   await cli(['view', '--story', '--html', html, trace]);

@@ -31,7 +31,7 @@ function answers(acceptors: readonly string[], request: string, reply: string): 
 }
 
 /** Drops the announcements of a node that may lead. */
-export function withSilentProposers(original: MultiPaxos): MultiPaxos {
+function withSilentProposers(original: MultiPaxos): MultiPaxos {
   const election: MultiPaxos['onTimer']['election'] = (state, effects, key) => {
     const send: typeof effects.send = (to, message) => {
       const isDropped = message.type === 'CaughtUp' && isProposer(state, effects.self);

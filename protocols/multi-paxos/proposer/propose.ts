@@ -9,7 +9,7 @@ import type { MultiPaxosRules } from '../rules.ts';
 import type { InFlight, MultiPaxosState } from '../state.ts';
 
 /** The no-ops that activate a configuration would flood the network if the window is very wide. */
-export const MOST_OPEN_NO_OPS = 1000;
+const MOST_OPEN_NO_OPS = 1000;
 
 /** Proposes, slot by slot, as long as there is something to propose and the window is open. */
 export function proposeMore(

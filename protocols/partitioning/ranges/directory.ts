@@ -8,6 +8,6 @@ const ASK_AGAIN_MS = 200;
 
 /** `inner` is the protocol that replicates the directory's key-value store. */
 export function directoryHost(inner: AnyProtocol, rules: PaperRules): Host {
-  const { redirectsEach, asksEveryMember } = rules;
-  return new Host(inner, { askAgainMs: ASK_AGAIN_MS, redirectsEach, asksEveryMember });
+  const { asksEveryMember } = rules;
+  return new Host(inner, { askAgainMs: ASK_AGAIN_MS, asksEveryMember });
 }

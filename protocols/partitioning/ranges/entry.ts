@@ -1,9 +1,8 @@
 /** Registers range partitioning for scenarios, with Raft as the directory's protocol. */
 import { z } from 'zod';
 import { administration } from './administration.ts';
-import { rangeCorrections } from './entry-corrections.ts';
 import { boundaryProblems, rangePromises, rangeWarnings } from './entry-promises.ts';
-import { raftCorrections, raftGroup, withRaft, type RaftGroup } from './entry-raft.ts';
+import { raftGroup, type RaftGroup } from './entry-raft.ts';
 import { rangeRequests } from './entry-requests.ts';
 import { rangePartitioning } from './index.ts';
 import { asksOnce } from './invariants/asks-once.ts';
@@ -22,6 +21,7 @@ import {
   mutantEntry,
   nodeOption,
 } from '../../common/entry.ts';
+import { withMutants } from '../../common/index.ts';
 import { raftEntry } from '../../raft/entry.ts';
 
 const count = z.int().min(1).max(1_000_000).optional();
@@ -79,8 +79,8 @@ export const rangePartitioningEntry: ProtocolEntry = {
   name: 'range-partitioning',
   description: 'Key ranges that split, merge and move, with a directory replicated by Raft.',
   create(mutants) {
-    const { raft, rules } = withRaft<AllRules>(paperRules, rangeMutants, mutants);
-    return erase(rangePartitioning(raft, rules, switchedSteps(rules)));
+    const rules = withMutants<AllRules>(paperRules, rangeMutants, mutants);
+    return erase(rangePartitioning(raftEntry.create([]), rules, switchedSteps(rules)));
   },
   optionsSchema,
   options,
@@ -96,7 +96,6 @@ export const rangePartitioningEntry: ProtocolEntry = {
   unpromised: [reachable, progress],
   operations: 'map',
   mutants: rangeMutants.map((mutant) => mutantEntry('range-partitioning', mutant)),
-  corrections: [...rangeCorrections, ...raftCorrections(raftGroupsIn)],
   searchOptions: (needs) => ({
     // A spare member of the directory is outside its Raft, and so never knows a leader.
     ...(needs.includes('spare') ? { raft: { members: ['n2'] } } : { directory: ['n1'] }),

@@ -127,7 +127,7 @@ function onDirectory(
 ): void {
   const about = tag as { readonly why: string; readonly start: string; readonly epoch: number };
   const value = response.type === 'ok' ? response.value : null;
-  if (about.why === 'routes') router.onRoutes(host, rules, state, value, effects);
+  if (about.why === 'routes') router.onRoutes(host, state, value, effects);
   else if (about.why === 'begin') {
     state.looksUp = false;
     router.lookUp(host, state, effects);

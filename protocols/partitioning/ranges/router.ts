@@ -3,7 +3,6 @@ import type { NodeId, Plain, Request, Response } from '../../../sim/engine/index
 import type { Host } from '../../common/index.ts';
 import type { Forwarded, Misrouted, RangeEffects } from './messages.ts';
 import { isOutdated, later, routeOf, routesIn, type Route } from './routes.ts';
-import type { RangeRules } from './rules.ts';
 import { joinParts, unscanned } from './scan.ts';
 import { firstRoutes, groupsOf, ensureTickTimer, type RangeState, type Routed } from './state.ts';
 
@@ -60,13 +59,7 @@ export function lookUp(host: Host, state: RangeState, effects: RangeEffects): vo
 }
 
 /** Stores the routes. If the directory is empty, the first reader writes the initial routes. */
-export function onRoutes(
-  host: Host,
-  rules: RangeRules,
-  state: RangeState,
-  value: Plain,
-  effects: RangeEffects,
-): void {
+export function onRoutes(host: Host, state: RangeState, value: Plain, effects: RangeEffects): void {
   state.looksUp = false;
   const routes = routesIn(value);
   if (routes === null) {
@@ -85,7 +78,9 @@ export function onRoutes(
   }
   const isNews = state.routes?.some((known) => isOutdated(routes, known)) ?? true;
   state.routes = later(state.routes, routes);
-  if (!isNews && rules.awaitsNewRoutes) return;
+  // Between ticks, a router resends only on new routes. An owner that is behind the directory
+  // refuses the current ones, and each refusal would bring back all open requests.
+  if (!isNews) return;
   for (const routed of state.routed.slice()) forward(host, state, routed, effects);
 }
 

@@ -23,17 +23,8 @@ export const rules = {
   /** The holder of an incoming range asks the directory again only after an answer. */
   awaitsDirectory: true,
 
-  /**
-   * Between ticks, a router resends only on new routes. An owner that is behind the directory
-   * refuses the current ones, and each refusal would bring back all open requests.
-   */
-  awaitsNewRoutes: true,
-
   /** A node finds a range by its first key, so a split replaces an old copy that starts there. */
   splitReplacesOldCopy: true,
-
-  /** Every request to the directory follows a hint to its leader. */
-  redirectsEach: true,
 
   /** A node that knows no leader of the directory asks each member in turn. */
   asksEveryMember: true,

@@ -8,15 +8,14 @@ import type {
   ScriptCommand,
 } from '../../../sim/scenario/index.ts';
 import { groupOption, innerTimeouts, mutantEntry, nodeOption } from '../../common/entry.ts';
+import { withMutants } from '../../common/index.ts';
 import { raftEntry } from '../../raft/entry.ts';
 import { rangePartitioningEntry as ranges } from '../ranges/entry.ts';
-import { rangeCorrections } from '../ranges/entry-corrections.ts';
 import { boundaryProblems, rangePromises, rangeWarnings } from '../ranges/entry-promises.ts';
-import { raftCorrections, raftGroup, withRaft, type RaftGroup } from '../ranges/entry-raft.ts';
+import { raftGroup, type RaftGroup } from '../ranges/entry-raft.ts';
 import { rangeRequests } from '../ranges/entry-requests.ts';
 import { ownerInvariants } from '../ranges/invariants/index.ts';
 import { sessionsMove } from '../ranges/invariants/sessions-move.ts';
-import { rangeMutants } from '../ranges/mutants.ts';
 import type { RangeOptions } from '../ranges/options.ts';
 import { firstHeld } from '../ranges/state.ts';
 import { amongOwners, inEachGroup } from './invariants/groups.ts';
@@ -49,10 +48,8 @@ export const replicatedRangesEntry: ProtocolEntry = {
   name: 'replicated-ranges',
   description: 'Key ranges that split, merge and move between Raft groups.',
   create(mutants) {
-    // An older trace has the mutants of range partitioning.
-    const all = [...replicatedMutants, ...rangeMutants];
-    const { raft, rules } = withRaft<ReplicatedRules>(paperRules, all, mutants);
-    return erase(switchedRanges(raft, rules));
+    const rules = withMutants<ReplicatedRules>(paperRules, replicatedMutants, mutants);
+    return erase(switchedRanges(raftEntry.create([]), rules));
   },
   optionsSchema: ranges.optionsSchema
     .omit({ owners: true })
@@ -80,14 +77,6 @@ export const replicatedRangesEntry: ProtocolEntry = {
   internal: [asksOnce.id, ...(raftEntry.internal ?? [])],
   operations: 'map',
   mutants: replicatedMutants.map((mutant) => mutantEntry('replicated-ranges', mutant)),
-  corrections: [
-    {
-      until: '0.12.0',
-      bug: 'The checks of ranges accused a move between two groups that took only one event.',
-    },
-    ...rangeCorrections,
-    ...raftCorrections(raftGroupsIn),
-  ],
   searchOptions: (needs) => ({
     directory: ['n1'],
     ...(needs.includes('split') && { search_requests: 'all' }),

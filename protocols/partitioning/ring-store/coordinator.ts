@@ -133,8 +133,8 @@ function succeed(state: StoreState, operation: Operation, effects: StoreEffects)
 export function onResendTimer(rules: StoreRules, state: StoreState, effects: StoreEffects): void {
   for (const operation of state.operations.slice()) {
     operation.ticks++;
-    const isDone = rules.recountsQuorum && hasQuorum(rules, state, operation);
-    if (isDone) succeed(state, operation, effects);
+    // When an owner leaves, the answers that an operation already has may become a quorum.
+    if (hasQuorum(rules, state, operation)) succeed(state, operation, effects);
     else if (operation.ticks <= state.options.resends) ask(state, operation, effects);
     else {
       effects.note?.('no-quorum', `gives up on ${operation.key}: too few owners have answered`);

@@ -1,6 +1,5 @@
 /** Registers the ring store for scenarios: its options, invariants and mutants. */
 import { z } from 'zod';
-import { ringCorrections } from './entry-corrections.ts';
 import { confirmationsCurrent } from './invariants/confirmations-current.ts';
 import { ringInvariants } from './invariants/index.ts';
 import { progress } from './invariants/progress.ts';
@@ -68,7 +67,6 @@ export const consistentHashingEntry: ProtocolEntry = {
     needs.includes('quorum') ? {} : { copies: 1, write_quorum: 1, read_quorum: 1 },
   searchRequests: () => [{ type: 'join-ring' }, { type: 'leave-ring' }],
   mutants: ringMutants.map((mutant) => mutantEntry('consistent-hashing', mutant)),
-  corrections: ringCorrections,
 };
 
 function options(

@@ -7,13 +7,10 @@ import { paperRules, switchedRing, type AllRules } from './switches.ts';
 const STORED = 'consistent-hashing/acknowledged-is-stored';
 const AGREE = 'consistent-hashing/copies-agree';
 
-export const STAYS_STALE = 'ring-gossips-to-dead-owner';
+const STAYS_STALE = 'ring-gossips-to-dead-owner';
 
-/**
- * Forgets the rounds with offers, and drops the answer to an old ring. It wraps the handlers from
- * outside, so that an older trace can also have the bug in a user's module.
- */
-export function withoutSpread(original: RingStore): RingStore {
+/** Forgets the rounds with offers, and drops the answer to an old ring. */
+function withoutSpread(original: RingStore): RingStore {
   const gossip: RingStore['onTimer']['gossip'] = (state: StoreState, effects, key) => {
     original.onTimer.gossip(state, effects, key);
     delete state.offerRounds;
@@ -188,14 +185,8 @@ export const ringMutants: readonly RuleMutant<AllRules>[] = [
   },
 ];
 
-/** Earlier releases gave up in this way. A client's retry succeeds, so it is no mutant. */
-export const NO_RECOUNT = 'ring-quorum-not-recounted';
-
-/** The protocol with the given mutants or earlier bugs applied. Every id must exist. */
+/** The protocol with the given mutants applied. Every id must exist. */
 export function mutatedRing(ids: readonly string[]): RingStore {
-  const mutantIds = ids.filter((id) => id !== NO_RECOUNT);
-  const recountsQuorum = !ids.includes(NO_RECOUNT);
-  const rules = { ...withMutants<AllRules>(paperRules, ringMutants, mutantIds), recountsQuorum };
-  const protocol = switchedRing(rules);
+  const protocol = switchedRing(withMutants<AllRules>(paperRules, ringMutants, ids));
   return ids.includes(STAYS_STALE) ? withoutSpread(protocol) : protocol;
 }

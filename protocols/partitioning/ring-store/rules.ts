@@ -18,9 +18,6 @@ export const paperRules = {
   /** W or R. A ring with fewer owners than that needs only all of them. */
   quorum: (wanted: number, owners: number): number => Math.min(wanted, owners),
 
-  /** When an owner leaves, the answers that an operation already has may become a quorum. */
-  recountsQuorum: true,
-
   /**
    * A confirmation counts only in the same ring. Otherwise the sender may have passed the key on.
    */

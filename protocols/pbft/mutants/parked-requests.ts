@@ -1,4 +1,4 @@
-/** A bug of 0.13.0. It wraps the handlers from outside, so that a user's module can have it too. */
+/** The bug `pbft-parked-request-restarts-timer`. It wraps the handlers from outside. */
 import { overrideEffects } from '../../common/index.ts';
 import type { Pbft } from '../index.ts';
 import type { PbftEffects } from '../messages.ts';

@@ -2,9 +2,9 @@
 import { overrideEffects } from '../../common/index.ts';
 import { n1LeadsThree, n2Follows, n3CatchesUp } from './script-openings.ts';
 import type { RequestId } from '../../../sim/engine/index.ts';
-import { defaultClient, earlierClient } from '../../common/index.ts';
 import type { RaftState } from '../state.ts';
 import type { RaftMutant } from './mutant.ts';
+import { stayingClient } from './staying-client.ts';
 
 const LIN = 'history/linearizable';
 
@@ -19,7 +19,7 @@ export const clientMutants: readonly RaftMutant[] = [
     minNodes: 3,
     deep: true,
     sources: ['Schism 0.13.0, in its own client'],
-    handlers: () => ({ client: earlierClient(defaultClient) }),
+    handlers: () => ({ client: stayingClient }),
   },
   {
     id: 'callback-by-index',

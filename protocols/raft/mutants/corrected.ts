@@ -1,73 +1,41 @@
-/**
- * Bugs that this implementation had up to 0.13.0. Each wraps the handlers from outside, so that an
- * older trace can also have it in a user's module, or in a protocol that embeds Raft.
- */
-import type { AnyMessage, AnyProtocol, Effects, NodeId } from '../../../sim/engine/index.ts';
-import { overrideEffects, type HostMessage, type HostState } from '../../common/index.ts';
+/** Bugs that this implementation has had itself. Each wraps the handlers from outside. */
+import type { NodeId } from '../../../sim/engine/index.ts';
+import { overrideEffects } from '../../common/index.ts';
 import type { Raft } from '../index.ts';
-import type { RaftMessage } from '../messages.ts';
+import type { RaftEffects } from '../messages.ts';
 import { optionsOf } from '../options.ts';
 import { paperRules } from '../rules.ts';
 import type { RaftState } from '../state.ts';
 import type { RaftMutant } from './mutant.ts';
 import { n1LeadsThree } from './script-openings.ts';
 
-type AnyEffects = Effects<AnyMessage, string>;
-
-interface Delivery {
-  readonly state: RaftState;
-  readonly from: NodeId;
-  readonly message: RaftMessage;
-  readonly effects: AnyEffects;
-}
-
-/** Wraps the handlers of Raft's messages. `around` calls `handle`, maybe with other effects. */
-function aroundMessages(
-  around: (delivery: Delivery, handle: (effects: AnyEffects) => void) => void,
-): (protocol: AnyProtocol) => AnyProtocol {
-  return (protocol) => {
-    const isHost = 'Inner' in protocol.onMessage;
-    const onMessage = { ...protocol.onMessage };
-    for (const [type, handler] of Object.entries(protocol.onMessage)) {
-      if (isHost && type !== 'Inner') continue;
-      onMessage[type] = (state, from, message, effects) => {
-        const own = isHost ? inGroup(state, message) : { state, message };
-        const handle = (given: AnyEffects): void => handler(state, from, message, given);
-        if (own.state === undefined) handle(effects);
-        else around({ ...own, from, effects } as Delivery, handle);
-      };
-    }
-    return { ...protocol, onMessage };
-  };
-}
-
-function inGroup(host: object, outer: AnyMessage): { state: unknown; message: AnyMessage } {
-  const { group, message } = outer as Extract<HostMessage, { type: 'Inner' }>;
-  return { state: (host as HostState).groups[group], message };
-}
-
 /** Drops the longer election timeout of a server that is no candidate. */
-export const onlyCandidatesWait = aroundMessages(({ state, message, effects }, handle) => {
-  const setTimer: AnyEffects['setTimer'] = (timer, atLeastMs, atMostMs, key) => {
-    const isWaiting =
-      message.type === 'RequestVote' &&
-      atLeastMs > optionsOf(state).electionTimeoutMinMs &&
-      paperRules.waitsForCandidate(state, message);
-    if (!isWaiting || state.role === 'candidate') effects.setTimer(timer, atLeastMs, atMostMs, key);
+function onlyCandidatesWait({ onMessage }: Raft): Partial<Raft> {
+  const RequestVote: typeof onMessage.RequestVote = (state, from, message, effects) => {
+    const setTimer: RaftEffects['setTimer'] = (timer, atLeastMs, atMostMs, key) => {
+      const isWaiting =
+        atLeastMs > optionsOf(state).electionTimeoutMinMs &&
+        paperRules.waitsForCandidate(state, message);
+      if (!isWaiting || state.role === 'candidate')
+        effects.setTimer(timer, atLeastMs, atMostMs, key);
+    };
+    onMessage.RequestVote(state, from, message, overrideEffects(effects, { setTimer }));
   };
-  handle(message.type === 'RequestVote' ? overrideEffects(effects, { setTimer }) : effects);
-});
+  return { onMessage: { ...onMessage, RequestVote } };
+}
 
 /** Forgets each message that was counted, so that no limit is ever reached. */
-export const probesUnlimited = aroundMessages(({ state, from, effects }, handle) => {
-  handle(effects);
-  const progress = state.progress[from];
-  if (progress?.probes !== undefined) delete progress.probes;
-  if (progress?.appends !== undefined) delete progress.appends;
-});
-
-function handlersOf(wrap: (protocol: AnyProtocol) => AnyProtocol): (original: Raft) => Raft {
-  return (original) => wrap(original as unknown as AnyProtocol) as unknown as Raft;
+function probesUnlimited({ onMessage }: Raft): Partial<Raft> {
+  const handlers = Object.entries(onMessage).map(([type, handle]) => {
+    const forgetting = (state: RaftState, from: NodeId, message: never, effects: RaftEffects) => {
+      handle(state, from, message, effects);
+      const progress = state.progress[from];
+      if (progress?.probes !== undefined) delete progress.probes;
+      if (progress?.appends !== undefined) delete progress.appends;
+    };
+    return [type, forgetting] as const;
+  });
+  return { onMessage: Object.fromEntries(handlers) as Raft['onMessage'] };
 }
 
 const sources = ['Schism 0.13.0, in its own Raft'];
@@ -84,7 +52,7 @@ export const correctedMutants: readonly RaftMutant[] = [
     minNodes: 6,
     deep: true,
     sources,
-    handlers: handlersOf(onlyCandidatesWait),
+    handlers: onlyCandidatesWait,
     requests: [{ type: 'change-membership', add: 'n6', remove: 'n1' }],
     options: { members: seven.slice(0, 5) },
     script: {
@@ -116,7 +84,7 @@ export const correctedMutants: readonly RaftMutant[] = [
     minNodes: 2,
     deep: true,
     sources,
-    handlers: handlersOf(probesUnlimited),
+    handlers: probesUnlimited,
     script: {
       nodes: 2,
       steps: [

@@ -25,7 +25,9 @@ export function onRefused(
 ): void {
   const transaction = transactionOf(state, id);
   if (transaction === undefined || !rules.mayAbort(transaction.phase)) return;
-  if (rules.keepsReadOnlyVotes && hasVotedReadOnly(transaction, from)) return;
+  // MLO §4: a read-only shard forgets a transaction when it votes, so it refuses a resent Prepare.
+  // That does not take back its vote.
+  if (hasVotedReadOnly(transaction, from)) return;
   abort(state, transaction, reason, effects);
 }
 

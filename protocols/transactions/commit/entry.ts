@@ -15,7 +15,6 @@ import { deadlockPolicies } from '../locking/deadlocks.ts';
 import { erase } from '../../../sim/engine/index.ts';
 import type { ClusterFacts, ProtocolEntry } from '../../../sim/scenario/index.ts';
 import { mutantEntry, nodeOption } from '../../common/entry.ts';
-import { threePhaseCorrections, twoPhaseCorrections } from '../entry-corrections.ts';
 import { attemptOptions, homeOptions, homesOf, nameProblems } from '../entry-options.ts';
 
 const milliseconds = z.number().positive().max(3_600_000).optional();
@@ -80,7 +79,6 @@ export const twoPhaseCommitEntry: ProtocolEntry = {
   unpromised: twoPhaseWeaknesses,
   operations: 'list-append',
   mutants: commitMutants.map((mutant) => mutantEntry('two-phase-commit', mutant)),
-  corrections: twoPhaseCorrections,
   searchOptions: (needs) => ({ patience: 1, ...optionsFor(needs) }),
 };
 
@@ -99,7 +97,6 @@ export const threePhaseCommitEntry: ProtocolEntry = {
   unpromised: threePhaseWeaknesses,
   operations: 'list-append',
   mutants: threePhaseMutants.map((mutant) => mutantEntry('three-phase-commit', mutant)),
-  corrections: threePhaseCorrections,
   searchOptions: optionsFor,
 };
 

@@ -1,7 +1,8 @@
 /** The mutants of three-phase commit: one deliberate, documented bug each. */
 import type { RuleMutant } from '../../common/index.ts';
 import type { CommitProtocol } from './index.ts';
-import { mutatedRules, twoShards } from './mutants.ts';
+import { withMutants } from '../../common/index.ts';
+import { twoShards } from './mutants.ts';
 import { switchedThreePhase, threePhaseRules, type AllRules } from './switches.ts';
 
 const ATOMICITY = 'transactions/atomicity';
@@ -199,5 +200,5 @@ export const threePhaseMutants: readonly RuleMutant<AllRules>[] = [
 
 /** The protocol with the given mutants applied. Every id must exist. */
 export function mutatedThreePhase(ids: readonly string[]): CommitProtocol {
-  return switchedThreePhase(mutatedRules(threePhaseRules, threePhaseMutants, ids));
+  return switchedThreePhase(withMutants<AllRules>(threePhaseRules, threePhaseMutants, ids));
 }

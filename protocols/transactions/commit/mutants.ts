@@ -161,21 +161,7 @@ export const commitMutants: readonly RuleMutant<AllRules>[] = [
   },
 ];
 
-/** Earlier releases aborted in this way. No invariant forbids an abort, so it is no mutant. */
-export const READER_REFUSES = 'commit-reader-refuses';
-
-/** The rules with the given mutants or earlier bugs applied. Every id must exist. */
-export function mutatedRules(
-  rules: AllRules,
-  mutants: readonly RuleMutant<AllRules>[],
-  ids: readonly string[],
-): AllRules {
-  const mutantIds = ids.filter((id) => id !== READER_REFUSES);
-  const keepsReadOnlyVotes = !ids.includes(READER_REFUSES);
-  return { ...withMutants(rules, mutants, mutantIds), keepsReadOnlyVotes };
-}
-
 /** The protocol with the given mutants applied. Every id must exist. */
 export function mutatedCommit(ids: readonly string[]): CommitProtocol {
-  return switchedTwoPhase(mutatedRules(twoPhaseRules, commitMutants, ids));
+  return switchedTwoPhase(withMutants<AllRules>(twoPhaseRules, commitMutants, ids));
 }

@@ -42,12 +42,6 @@ export const twoPhaseRules = {
   mayAbort: (phase: Transaction['phase']): boolean =>
     phase === 'executing' || phase === 'preparing',
 
-  /**
-   * MLO §4: a read-only shard forgets a transaction when it votes, so it refuses a resent Prepare.
-   * That does not take back its vote.
-   */
-  keepsReadOnlyVotes: true,
-
   /** MLO §3.2, presumed abort: a commit is forgotten when all participants have acknowledged it. */
   forgets: ({ participants, acknowledged }: Decision): boolean =>
     participants.every((node) => acknowledged.includes(node)),

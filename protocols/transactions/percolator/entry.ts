@@ -7,7 +7,6 @@ import { defaultOptions, type PercolatorOptions } from './state.ts';
 import { erase } from '../../../sim/engine/index.ts';
 import type { ClusterFacts, OptionProblem, ProtocolEntry } from '../../../sim/scenario/index.ts';
 import { mutantEntry, nodeOption } from '../../common/entry.ts';
-import { percolatorCorrections } from '../entry-corrections.ts';
 import { attemptOptions, homeOptions, homesOf, nameProblems } from '../entry-options.ts';
 
 const milliseconds = z.number().positive().max(3_600_000).optional();
@@ -57,7 +56,6 @@ export const percolatorEntry: ProtocolEntry = {
   unpromised: [percolatorProgress],
   operations: 'list-append',
   mutants: percolatorMutants.map((mutant) => mutantEntry('percolator', mutant)),
-  corrections: percolatorCorrections,
   searchOptions: (needs) => ({
     lock_ttl_ms: 1,
     resend_ms: 5,

@@ -8,9 +8,8 @@ import { votesLast } from '../invariants/votes-last.ts';
 import { mutatedReplicated, replicatedMutants } from './mutants.ts';
 import type { ReplicatedOptions } from './state.ts';
 import { erase, nodeName, type Plain } from '../../../sim/engine/index.ts';
-import type { ClusterFacts, Correction, OptionProblem } from '../../../sim/scenario/index.ts';
+import type { ClusterFacts, OptionProblem } from '../../../sim/scenario/index.ts';
 import type { ProtocolEntry, StatedPromises } from '../../../sim/scenario/index.ts';
-import { replicatedCorrections } from '../entry-corrections.ts';
 import {
   groupOption,
   innerProblems,
@@ -66,7 +65,7 @@ type Written = z.output<typeof optionsSchema>;
 export const replicatedCommitEntry: ProtocolEntry = {
   name: 'commit-over-raft',
   description: 'Non-blocking two-phase commit, with votes and decisions stored in Raft groups.',
-  create: (mutants) => erase(mutatedReplicated((ids) => raftEntry.create(ids), mutants)),
+  create: (mutants) => erase(mutatedReplicated(raftEntry.create([]), mutants)),
   optionsSchema,
   options,
   optionProblems,
@@ -84,7 +83,6 @@ export const replicatedCommitEntry: ProtocolEntry = {
     ...(needs.includes('spare') && { raft: { members: ['n3'] } }),
   }),
   mutants: replicatedMutants.map((mutant) => mutantEntry('commit-over-raft', mutant)),
-  corrections: [...replicatedCorrections, ...(raftEntry.corrections ?? []).map(inGroups)],
 };
 
 function options(
@@ -161,17 +159,6 @@ function optionWarnings(written: Written, facts: ClusterFacts): OptionProblem[] 
     }));
   const inner = [...new Set([...ofRaft, ...ofStrangers])];
   return [...ofRepeats, ...inner.map((message) => ({ option: 'raft', message }))];
-}
-
-/** A correction of Raft affects this protocol if it affects one of the groups. */
-function inGroups(correction: Correction): Correction {
-  return {
-    ...correction,
-    affects: (written, facts) =>
-      groupsIn(written, facts).some(
-        (group) => correction.affects?.(group.raft, group.facts) ?? true,
-      ),
-  };
 }
 
 function optionProblems(writtenOptions: Readonly<Record<string, unknown>>, nodes: number) {

@@ -22,8 +22,8 @@ export function commitOverGroups(
   ownSteps: Steps = steps,
 ): Replicated {
   const rules: ReplicatedRules = { ...given, ...ownSteps };
-  const { redirectsEach, asksEveryMember } = rules;
-  const host = new Host(inner, { askAgainMs: ASK_AGAIN_MS, redirectsEach, asksEveryMember });
+  const { asksEveryMember } = rules;
+  const host = new Host(inner, { askAgainMs: ASK_AGAIN_MS, asksEveryMember });
   return withLoopback<ReplicatedState, HostMessage, ReplicatedTimer, ReplicatedOptions>({
     name: 'commit-over-raft',
     paper:

@@ -222,18 +222,9 @@ export const replicatedMutants: readonly RuleMutant<AllRules>[] = [
   },
 ];
 
-/** Earlier releases were slower in this way. That does no harm, so it is not among the mutants. */
-const ONE_REDIRECT = 'txn-one-redirect';
-
-/** The protocol with the given mutants applied. Other ids are those of the inner protocol. */
-export function mutatedReplicated(
-  createInner: (mutants: readonly string[]) => AnyProtocol,
-  ids: readonly string[],
-): Replicated {
-  const own = ids.filter((id) => replicatedMutants.some((mutant) => mutant.id === id));
-  const inner = createInner(ids.filter((id) => !own.includes(id) && id !== ONE_REDIRECT));
-  const rules = withMutants<AllRules>(paperRules, replicatedMutants, own);
-  return switchedCommit(inner, { ...rules, redirectsEach: !ids.includes(ONE_REDIRECT) });
+/** The protocol with the given mutants applied. Every id must exist. */
+export function mutatedReplicated(inner: AnyProtocol, ids: readonly string[]): Replicated {
+  return switchedCommit(inner, withMutants<AllRules>(paperRules, replicatedMutants, ids));
 }
 
 function twice(step: string): readonly string[] {

@@ -33,9 +33,6 @@ export const replicatedRules = {
   /** A transaction that has met locks more than `patience` times aborts an undecided holder. */
   isOutOfPatience: (meets: number, patience: number): boolean => meets > patience,
 
-  /** Every request to a group follows the hint that it gets, also if another has got it first. */
-  redirectsEach: true,
-
   /** A request goes to each member in turn, because some may never learn who leads. */
   asksEveryMember: true,
 } satisfies Record<string, unknown>;

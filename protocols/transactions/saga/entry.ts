@@ -7,7 +7,6 @@ import { defaultOptions, type SagaOptions } from './state.ts';
 import { erase, merged } from '../../../sim/engine/index.ts';
 import type { ClusterFacts, ProtocolEntry } from '../../../sim/scenario/index.ts';
 import { mutantEntry } from '../../common/entry.ts';
-import { sagaCorrections } from '../entry-corrections.ts';
 import { homeOptions, homesOf, nameProblems } from '../entry-options.ts';
 
 const optionsSchema = z
@@ -56,7 +55,6 @@ export const sagaEntry: ProtocolEntry = {
   unpromised: [sagaProgress],
   operations: 'list-append',
   mutants: sagaMutants.map((mutant) => mutantEntry('saga', mutant)),
-  corrections: sagaCorrections,
   searchOptions: (needs) => (needs.includes('failures') ? { capacity: 1 } : {}),
   searchRequests: (_written, _nodes, mutants) => [
     ...(isNeeded('writes', mutants) ? writes : []),

@@ -68,6 +68,10 @@ export const start: Run = async (paths, flags, session) => {
   return runCampaign({ ...settings, manifest, baseline, open }, flags, session);
 };
 
+const OF_OTHER_VERSION =
+  'another version of Schism started this campaign, so it is only reported; ' +
+  'to search further, use that version or start a new campaign';
+
 export const resume: Run = async ([id], flags, session) => {
   const problems: string[] = [];
   const attempt = attempts(problems);
@@ -83,6 +87,13 @@ export const resume: Run = async ([id], flags, session) => {
   if (campaign === null || baseline === null || problems.length > 0)
     throw new InputError([], problems);
   const { manifest } = campaign;
+  if (manifest.engine !== engineCode()) {
+    session.io.note(`${OF_OTHER_VERSION}\n`);
+    checkOutputs(flags, manifest);
+    printHead(manifest, flags, session);
+    const review = new Review(campaign.folder, history.summaryOf(campaign), baseline, session);
+    return conclude(review, flags, session);
+  }
   await checkCode(manifest);
   return runCampaign({ ...settings, manifest, baseline, open: () => campaign }, flags, session);
 };

@@ -4,7 +4,6 @@ import { replayStory, storyJson, storyLines, whyText } from '../../report/index.
 import { explain, violationText } from '../../trace/index.ts';
 import { ExitCode, type Session } from '../terminal/index.ts';
 import type { ExplainFlags } from './flags.ts';
-import { olderStory } from './older-story.ts';
 import { readTraceFile } from '../input/index.ts';
 
 export function explainCommand(path: string, flags: ExplainFlags, session: Session): ExitCode {
@@ -14,7 +13,7 @@ export function explainCommand(path: string, flags: ExplainFlags, session: Sessi
   const found = explain(trace);
   // A witness has a story, but no violation.
   const storyData = trace.footer?.story ?? (found && replayStory(file.bytes));
-  const lines = storyData ? storyLines(storyData) : found && olderStory(path, trace);
+  const lines = storyData ? storyLines(storyData) : null;
   if (found !== null && lines === null)
     session.io.note('this trace has no story; open it with view --story\n');
   if (flags.json === true) {

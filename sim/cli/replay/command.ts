@@ -2,12 +2,10 @@
 import { WARNING_GROUP, type Violation } from '../../engine/index.ts';
 import { printable, rareNeeds, rareText } from '../../report/index.ts';
 import { missingRules } from '../../evidence/index.ts';
-import { correctionsSince, storedTrace } from '../../earlier/index.ts';
-import { moduleNamedIn, type Correction, type Prepared } from '../../scenario/index.ts';
+import { moduleNamedIn, type Prepared } from '../../scenario/index.ts';
 import { momentOf, seedText, snapshotEvery, whenText } from '../../trace/index.ts';
 import type { Divergence, Moment, Trace } from '../../trace/index.ts';
 import { ExitCode, UsageError, type Session } from '../terminal/index.ts';
-import { asUndoneIn, correctionsJson, noteEarlierBugs, unrestoredText } from './corrections.ts';
 import { inspect } from './inspect.ts';
 import { lenient, storyRow } from './lenient.ts';
 import { noteStoredScenario } from './stored-scenario.ts';
@@ -18,6 +16,7 @@ import { authorizeCode, nearestTraces, readTraceFile } from '../input/index.ts';
 import { packageVersion } from '../../support/package/index.ts';
 import { otherHost, type OtherHost } from './host.ts';
 import { nodeBuildsText, otherNodeBuild } from './node-builds.ts';
+import { isOfOtherRelease, otherReleaseJson, otherReleaseText } from './other-release.ts';
 import { checkFlags, watched, type Watched } from './watched.ts';
 
 const NO_SEED = 'replay takes no --seed, because a trace has its own; name the trace to replay';
@@ -36,9 +35,9 @@ export async function replayCommand(
   }
   const { trace, isWhole } = readTraceFile(path, session, command);
   const { header } = trace;
-  const version = packageVersion();
-  if (header.engine !== version) {
-    session.io.note(`the trace was recorded by schism ${header.engine}; this is ${version}\n`);
+  if (isOfOtherRelease(trace)) {
+    const recorded = printable(header.engine);
+    session.io.note(`the trace was recorded by schism ${recorded}; this is ${packageVersion()}\n`);
   }
   await authorizeCode(trace, flags, session);
   checkFlags(trace, flags);
@@ -47,19 +46,15 @@ export async function replayCommand(
   const inspection = flags.inspect === true ? await inspect(trace, flags, session) : null;
   let prepared: Prepared | undefined;
   try {
-    const subject = await openTrace(trace, flags.lenient === true ? 'retest' : 'replay');
+    const subject = await openTrace(trace);
     prepared = subject.prepare(header.seed);
     if (flags.json !== true) session.io.print(`${path} · ${seedText(trace)}\n`);
     if (flags.lenient === true) return await lenient(path, trace, subject, flags, session);
     noteStoredScenario(path, trace, [], session);
-    const entry = subject.catalogue.protocols.get(subject.scenario.protocol);
-    const corrections = asUndoneIn(entry, correctionsSince(storedTrace(trace), subject));
-    noteEarlierBugs(header, corrections, session);
     const replayed = await watched(path, trace, prepared, flags, session, inspection?.observers);
     return strict(path, trace, isWhole, prepared, flags, session, {
       ...replayed,
       other,
-      corrections,
     });
   } catch (error) {
     // A program that lacks one of its files may not even start.
@@ -72,32 +67,34 @@ export async function replayCommand(
 
 function notReplayed(
   path: string,
-  { header }: Trace,
+  trace: Trace,
   { host, lines }: OtherHost,
   flags: ReplayFlags,
-  { io, paint }: Session,
+  session: Session,
 ): ExitCode {
+  const { io, paint } = session;
   if (flags.json === true) {
     const divergence = { index: -1, message: lines.join('; ') };
     const result = {
       trace: path,
       outcome: 'diverged',
-      seed: header.seed,
+      seed: trace.header.seed,
       events: 0,
       violation: null,
     };
     // JSON form: If the replay cannot start
-    io.print(`${JSON.stringify({ ...result, divergence, host })}\n`);
+    io.print(`${JSON.stringify({ ...result, divergence, host, ...otherReleaseJson(trace) })}\n`);
   } else {
     io.print(`${paint.bad(`${paint.no} diverged`)} since the trace was recorded:\n`);
-    io.print(`  ${lines.join('\n  ')}\n${lenientHint}`);
+    io.print(`  ${lines.join('\n  ')}\n`);
+    if (isOfOtherRelease(trace)) io.print(otherReleaseText(trace, session));
+    io.print(lenientHint);
   }
   return ExitCode.diverged;
 }
 
 interface Replayed extends Watched {
   readonly other: OtherHost | null;
-  readonly corrections: readonly Correction[];
 }
 
 function strict(
@@ -106,9 +103,10 @@ function strict(
   isWhole: boolean,
   prepared: Prepared,
   flags: ReplayFlags,
-  { io, paint, call }: Session,
-  { report, seen, other, corrections }: Replayed,
+  session: Session,
+  { report, seen, other }: Replayed,
 ): ExitCode {
+  const { io, paint, call } = session;
   const { divergence, events, hash, violation, notAsked } = report;
   const isAll = isWhole && trace.footer?.omitted === undefined;
   const outcome = divergence !== null ? 'diverged' : isAll ? 'same' : 'incomplete';
@@ -119,7 +117,7 @@ function strict(
     const result = { trace: path, outcome, seed, events, hash, violation, divergence, needs };
     const open = notAsked === null ? {} : { notEvaluated: notAsked };
     const host = divergence === null ? undefined : other?.host;
-    const since = { host, nodeBuilds, corrections: correctionsJson(corrections) };
+    const since = { host, nodeBuilds, ...(divergence && otherReleaseJson(trace)) };
     // JSON form: An exact replay
     io.print(`${JSON.stringify({ ...result, ...open, ...since, ...seen?.json })}\n`);
   } else if (divergence !== null) {
@@ -127,25 +125,16 @@ function strict(
     io.print(`${seedText(trace)} · the first ${count(events, 'event')} are the same\n`);
     if (other !== null) io.print(`since the trace was recorded:\n  ${other.lines.join('\n  ')}\n`);
     if (nodeBuilds !== undefined) io.print(nodeBuildsText(nodeBuilds));
-    const unrestored = unrestoredText(trace.header, corrections);
-    // A module's own code may have changed too.
-    const isOwn = moduleNamedIn(trace.header.scenario.text) !== null;
-    io.print((unrestored ?? '') + (unrestored === null || isOwn ? likelyCause(trace) : ''));
+    io.print(isOfOtherRelease(trace) ? otherReleaseText(trace, session) : likelyCause(trace));
     if (trace.footer?.violation) io.print(lenientHint);
   } else {
     const all = isAll
       ? 'the same run'
       : `the ${isWhole ? 'recorded' : 'intact'} part is the same run`;
     const calm = isAll && notAsked === null ? paint.good(paint.yes) : paint.warn(paint.open);
-    const ends = trace.footer?.stateHashes ? 'final states' : 'initial states';
-    const sampled = `states every ${snapshotEvery} events and at the end`;
-    const compared =
-      trace.header.states === false
-        ? `times, messages, faults and ${ends} match the trace`
-        : `times, messages and faults match the trace, as do ${sampled}`;
     const what = violation?.invariant.startsWith(WARNING_GROUP) === true ? 'warning' : 'bug';
     const sign = violation === null ? calm : `${paint.bad(paint.no)} the ${what} happened again\n `;
-    io.print(`${sign} ${all}: ${compared}\n`);
+    io.print(`${sign} ${all}: ${comparedText(trace)}\n`);
     if (violation !== null) io.print(`  ${violationText(violation, momentOf(trace, violation))}\n`);
     if (notAsked !== null) {
       io.print(
@@ -164,6 +153,16 @@ function strict(
   return isAll && notAsked === null ? ExitCode.ok : ExitCode.inconclusive;
 }
 
+function comparedText(trace: Trace): string {
+  if (isOfOtherRelease(trace)) return 'times, messages and faults match the trace';
+  if (trace.header.states === false) {
+    const ends = trace.footer?.stateHashes ? 'final states' : 'initial states';
+    return `times, messages, faults and ${ends} match the trace`;
+  }
+  const sampled = `states every ${snapshotEvery} events and at the end`;
+  return `times, messages and faults match the trace, as do ${sampled}`;
+}
+
 const lenientHint = 'Add --lenient to ask whether its failure is still there.\n';
 
 /** The likely reasons why a user's protocol diverges from its trace. */
@@ -173,14 +172,6 @@ or a variable outside its state. Use effects.now() and effects.choose() instead.
 `;
 
 function likelyCause({ header }: Trace): string {
-  const version = packageVersion();
-  if (header.engine !== version) {
-    return (
-      `\nSchism ${header.engine} recorded this trace, and ${version} may run the same code ` +
-      `differently: see "Action needed"\nin CHANGELOG.md. If it diverges with ${header.engine} ` +
-      'too, the code has changed or is not deterministic.\n'
-    );
-  }
   // A WebAssembly module cannot reach the real clock or real randomness.
   return moduleNamedIn(header.scenario.text)?.endsWith('.wasm') === false ? nondeterminismHint : '';
 }

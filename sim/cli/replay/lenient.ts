@@ -1,6 +1,5 @@
 /** `schism replay --lenient`: whether the failure of a trace is still there. */
 import { basename, dirname } from 'node:path';
-import { mayLackItsTest } from '../../earlier/index.ts';
 import { missingRules } from '../../evidence/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import {
@@ -29,6 +28,7 @@ import {
 } from '../../trace/index.ts';
 import type { Trace } from '../../trace/index.ts';
 import { noteText, quoted, table } from '../../support/io/index.ts';
+import { packageVersion } from '../../support/package/index.ts';
 import { ExitCode, Interruption, type Session } from '../terminal/index.ts';
 import type { ReplayFlags } from './flags.ts';
 import type { Seen } from './inside.ts';
@@ -36,9 +36,6 @@ import { noteStoredScenario } from './stored-scenario.ts';
 import { asksToWatch, watched } from './watched.ts';
 
 const NEVER_FAILED = 'The recorded run never failed, so this replay has checked no fix.';
-const LACKS_TEST =
-  'warning: a trace of an earlier release may have fewer nodes and invariants than its test, ' +
-  'and this check had only those of the trace. Run the test too.';
 
 /** Names the command that tells a saved failure. */
 export function storyRow(path: string, call: string): string {
@@ -112,8 +109,6 @@ export async function lenient(
     if (seen) io.print(seen.text);
     if (asked?.paths) io.print(`\n${keptText({ ...asked.paths, checkedBy: 'replay' }, session)}`);
   }
-  if (asked?.outcome === 'not-found' && mayLackItsTest(trace, subject.scenario))
-    io.note(noteText(LACKS_TEST, session));
   noteStoredScenario(path, trace, violation === null ? [] : subject.scenario.mutants, session);
   if (violation !== null) return ExitCode.violated;
   if (asked?.outcome === 'cut') return ExitCode.interrupted;
@@ -158,7 +153,7 @@ async function searchNear(known: Regression, { io }: Session): Promise<Answer> {
 
 /** A trace that still replays exactly is its own answer. Any other failure gets new files. */
 async function ask(path: string, trace: Trace, known: Regression, session: Session) {
-  const exact = replayPrepared(trace, known.subject.prepare(known.seed));
+  const exact = replayPrepared(trace, known.subject.prepare(known.seed), [], packageVersion());
   const hasSameFailure = exact.violation !== null && isSameFailure(known, exact.violation);
   // A trace of an executable names the build that it was recorded with.
   const isSame = exact.divergence === null && hasSameFailure && !trace.footer?.host;

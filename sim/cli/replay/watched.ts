@@ -1,6 +1,7 @@
 /** An exact replay, with what the flags ask to see of its programs. */
 import type { Observer } from '../../engine/index.ts';
 import { PROGRAMS, type Prepared } from '../../scenario/index.ts';
+import { packageVersion } from '../../support/package/index.ts';
 import { replayPrepared, type ReplayReport, type Trace } from '../../trace/index.ts';
 import { UsageError, type Session } from '../terminal/index.ts';
 import type { ReplayFlags } from './flags.ts';
@@ -46,7 +47,7 @@ export async function watched(
   const all = [...observers, inside, prints].filter((one) => one !== null);
   let report: ReplayReport;
   try {
-    report = replayPrepared(trace, prepared, all);
+    report = replayPrepared(trace, prepared, all, packageVersion());
   } finally {
     if (prints !== null) io.print(prints.ending());
   }

@@ -355,6 +355,10 @@ const severity = ['interrupted', 'unusable', 'failed', 'inconclusive', 'passed']
 
 function worst(outcomes: readonly RunReport[]): ExitCode {
   const found = severity.find((word) => outcomes.some(({ outcome }) => outcome === word));
+  // A saved schedule may have needed a retired key, which is no mistake of its user.
+  const isMistake = ({ outcome, plan }: RunReport): boolean =>
+    outcome === 'unusable' && plan.open.scenario.retired === undefined;
+  if (found === 'unusable' && !outcomes.some(isMistake)) return ExitCode.diverged;
   return found === undefined ? ExitCode.interrupted : codes[found];
 }
 

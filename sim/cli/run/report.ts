@@ -164,5 +164,7 @@ export function scriptText({ scenario }: Plan['open'], { script }: RunReport['ru
   const { step, reason } = script ?? { step: 0, reason: '' };
   const written = scenario.schedule[step];
   const words = typeof written === 'string' ? ` ("${written}")` : '';
-  return `step ${step + 1} of the schedule${words} cannot be performed: ${reason}`;
+  const keys = scenario.retired?.map(({ key }) => key).join(' or ');
+  const cause = keys === undefined ? '' : `; it may have needed ${keys}, which Schism now ignores`;
+  return `step ${step + 1} of the schedule${words} cannot be performed: ${reason}${cause}`;
 }

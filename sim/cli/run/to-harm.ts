@@ -114,12 +114,6 @@ function repeatText(cause: RepeatCause, { scenario }: Subject): string {
     length: `the checks need a run of ${duration}, so the same faults are played again`,
     'late-exit': 'a program gives up late in the outage, so the run is repeated with a short one',
     'stops-without-faults': 'the service also stops working without faults, so that run is played',
-    'lies-without-headers':
-      'only the lies of version 0.12.0 show what the scenario states, so the run is repeated ' +
-      'with them; to keep them, set network_assumptions.lies_ignore_headers: true',
-    'lies-without-labels':
-      'only the lies of version 0.11.0 show what the scenario states, so the run is repeated ' +
-      'with them; to keep them, set network_assumptions.lies_ignore_labels: true',
     interrupted: 'the run was stopped before the programs had had their time to recover',
   }[cause];
 }

@@ -27,15 +27,18 @@ export function diffCommand(left: string, right: string, session: Session): Exit
 }
 
 type Format = ExportFlags['format'];
-type Writer = (trace: Trace, out: string | null) => Iterable<string> | Promise<Iterable<string>>;
+type Writer = (trace: Trace) => Iterable<string>;
 
-const textWriters: Readonly<Record<Exclude<Format, 'msgpack'>, Writer>> = {
+const textWriters: Readonly<Record<Exclude<Format, 'msgpack' | 'vitest'>, Writer>> = {
   text: (trace) => inPieces(textLines(trace)),
   jsonl: (trace) => inPieces(jsonLines(trace)),
   mermaid: (trace) => [traceMermaid(trace)],
   shiviz: (trace) => [traceShiviz(trace)],
-  vitest: async (trace, out) => [await traceVitest(trace, out)],
 };
+
+const NO_TEST =
+  "the trace's scenario alone violates no invariant, so it cannot be exported as a test; " +
+  'use schism replay to reproduce the recorded events';
 
 /** These write each event with its state, in order. The others look back for causes. */
 const EVENT_BY_EVENT: readonly Format[] = ['text', 'jsonl', 'msgpack'];
@@ -60,7 +63,12 @@ export async function exportCommand(
       throw new UsageError('--format msgpack is binary; name a file with --out');
     writeWhole(out, messagePackParts(trace), [path]);
   } else {
-    const pieces = await textWriters[format](trace, out ?? null);
+    const test = format === 'vitest' ? await traceVitest(trace, out ?? null) : '';
+    if (test === null) {
+      session.io.note(`${path}: ${NO_TEST}\n`);
+      return ExitCode.inconclusive;
+    }
+    const pieces = format === 'vitest' ? [test] : textWriters[format](trace);
     if (out === undefined) await printAll(pieces, format === 'vitest', session);
     else writeWhole(out, pieces, [path]);
   }

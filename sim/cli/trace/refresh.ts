@@ -72,9 +72,9 @@ function wholeTrace(path: string, session: Session): Trace {
 
 async function refreshed(trace: Trace, signal: AbortSignal): Promise<Refreshed> {
   const { seed } = trace.header;
-  const { divergence } = replayPrepared(trace, (await openTrace(trace)).prepare(seed));
+  const subject = await openTrace(trace);
+  const { divergence } = replayPrepared(trace, subject.prepare(seed));
   if (divergence === null) return { outcome: 'same', text: 'the same run', files: null };
-  const subject = await openTrace(trace, 'retest');
   const known = knownIn(trace, subject);
   if (known === null) return ranAgain(trace, subject);
   const answer = await recheck(known, () => signal.aborted, { goesPastOthers: true });

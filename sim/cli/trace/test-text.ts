@@ -12,17 +12,15 @@ import { knownIn, openTrace, publicNames, recheck } from '../../pipeline/index.t
 import { replacedInChanges, replacedInDraft } from '../../pipeline/index.ts';
 
 /**
- * The test embeds the scenario. Throws if the trace has no violation that a test could check. `out`
- * is the path of the test, or null for standard output.
+ * The test embeds the scenario. `out` is its path, or null for standard output. Returns null if the
+ * scenario does not lead to the violation, and throws if the trace has none.
  */
-export async function traceVitest(trace: Trace, out: string | null): Promise<string> {
-  const known = knownIn(trace, await openTrace(trace, 'retest'));
-  const answer = known && (await recheck(known, undefined, { goesPastOthers: true }));
-  if (!known || !answer?.failure) {
-    const why =
-      "the trace's scenario alone violates no invariant, so it cannot be exported as a test";
-    throw new UsageError(`${why}; use schism replay to reproduce the recorded events`);
-  }
+export async function traceVitest(trace: Trace, out: string | null): Promise<string | null> {
+  const known = knownIn(trace, await openTrace(trace));
+  if (known === null)
+    throw new UsageError('no invariant is violated in this trace, so it makes no regression test');
+  const answer = await recheck(known, undefined, { goesPastOthers: true });
+  if (answer.failure === null) return null;
   const { subject, isLost: _, search, ...rest } = known;
   const refer = secretReferrer(publicNames(subject, known.invariant), isFromEnvironment);
   const changes = replacedInChanges(search?.changes ?? {}, refer);

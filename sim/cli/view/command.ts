@@ -72,8 +72,8 @@ export async function viewCommand(
 }
 
 /**
- * Returns a function that builds the story of the trace's current content. User code runs only with
- * `--story`.
+ * Returns a function that gives the story of the trace's current content. If the trace stores
+ * none, its run is repeated. A user's code runs only with `--story`.
  */
 async function storyOf(
   paths: readonly string[],
@@ -87,8 +87,10 @@ async function storyOf(
   const bytes = () => kept ?? readBytes(path, io, '.msgpack');
   const catalogue = flags.story === true ? await catalogueOf(bytes()) : undefined;
   return () => {
-    const storyData = paths.length === 1 && isFile(path) ? replayStory(bytes(), catalogue) : null;
-    return storyData && pageStory(storyData, bytes());
+    if (paths.length > 1 || !isFile(path)) return null;
+    const content = bytes();
+    const storyData = openStore(content).store?.footer?.story ?? replayStory(content, catalogue);
+    return storyData && pageStory(storyData, content);
   };
 }
 

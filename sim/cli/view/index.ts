@@ -15,7 +15,7 @@ export function registerView(program: Command, io: Io): void {
     .argument('[traces...]', 'one or two trace files (.msgpack)')
     .option('--html <path>', 'write self-contained HTML instead of starting a server')
     .option('--port <number>', 'serve on this port (default: a free one)')
-    .option('--story', 'also show the story of your own protocol or programs; this runs their code')
+    .option('--story', 'if the trace stores no story, run your own code to tell it')
     .option(...allowOutsideOption)
     .option('--no-open', 'do not open the browser')
     .option(

@@ -25,7 +25,7 @@ export class Transport {
   transmit(kind: EventKind, from: number, to: number, payload: Payload): void {
     const { world } = this;
     // Frozen parts are not copied, so the receiver of a copy could not change them.
-    if (world.config.careful && world.config.copiesMessages !== 'always') deepFreeze(payload);
+    if (world.config.careful && world.config.copiesMessages !== true) deepFreeze(payload);
     world.counters.sent++;
     if (kind === EventKind.message && (payload as AnyMessage).stream !== undefined) {
       const { eventIndex: cause, now: sentAt } = world;

@@ -16,8 +16,6 @@ export interface DiskConfig {
   readonly hasSyncedStart?: boolean;
   /** A sync ends at the first barrier write, so that a crash can follow each of them. */
   readonly syncsSingly?: boolean;
-  /** See the scenario's `disk.mixed_states`. */
-  readonly showsMixedStates?: boolean;
 }
 
 export const defaultDisk: DiskConfig = { syncUs: 500 };

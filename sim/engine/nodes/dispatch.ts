@@ -1,5 +1,5 @@
 /** Calls the handler for an event, and turns an exception from it into a finding. */
-import { acrossBorder, asReceived } from '../copies.ts';
+import { acrossBorder } from '../copies.ts';
 import { withoutValues } from '../identity.ts';
 import { isWork, type WithWork } from './background.ts';
 import type { ClientActions } from './client-effects.ts';
@@ -87,7 +87,7 @@ function receive(
 ): unknown {
   const handler = protocol.onMessage[message.type];
   if (handler === undefined) throw new Error(`no handler for ${message.type}`);
-  return handler(state, from, asReceived(config, message), actions);
+  return handler(state, from, acrossBorder(config, message), actions);
 }
 
 /** Notes the attempt, unless it or a later one of its client has been delivered. */

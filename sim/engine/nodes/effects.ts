@@ -5,7 +5,7 @@ import { ensure } from '../simulator-bug.ts';
 import { goesOnAfter } from '../check-invariants.ts';
 import type { Finding } from '../monitor.ts';
 import { clone, pick } from '../clone.ts';
-import { acrossBorder, asReplied, sentCopiesFor, watching, type SentCopies } from '../copies.ts';
+import { acrossBorder, sentCopiesFor, type SentCopies } from '../copies.ts';
 import { copierOf, type Copier } from './copier.ts';
 import type { Disk, WithPageCache } from './disk.ts';
 import { EventKind, LONGEST_US, type Answer, type PendingEvent } from '../event.ts';
@@ -216,10 +216,6 @@ export class NodeActions implements Effects<AnyMessage, string> {
     return waiting.length === 0 ? undefined : waiting.map(({ point }) => point);
   }
 
-  get hasEarlierFaults(): boolean {
-    return this.world.config.hasEarlierFaults === true;
-  }
-
   slowSyncs(): readonly SlowSync[] | undefined {
     const { slowdowns } = this.node.disk;
     if (slowdowns.length === 0) return undefined;
@@ -269,12 +265,11 @@ export class NodeActions implements Effects<AnyMessage, string> {
     }
     this.node.sentAt = this.world.eventIndex;
     const copy = this.sent?.of(message) ?? message;
-    if (this.sent?.keepsOriginals) this.world.watched = watching(this.world.watched, copy);
     this.emit(EventKind.message, index, copy);
   }
 
   respond(request: RequestId, given: Response): void {
-    const response = asReplied(this.world.config, given);
+    const response = acrossBorder(this.world.config, given);
     const index = this.world.actorIndex.get(request.client);
     const answer: Answer = { sequence: request.sequence, response };
     if (index !== undefined) this.emit(EventKind.response, index, answer);

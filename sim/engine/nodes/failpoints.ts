@@ -33,7 +33,6 @@ export interface ArmedFailpoint {
 export interface FileCall {
   readonly call: FileCallName;
   readonly file: string;
-  readonly canStall: boolean;
   count: number;
 }
 
@@ -57,8 +56,6 @@ export interface FileEffects {
   readonly isWithinDuration?: boolean;
   failpoints?(): readonly Failpoint[] | undefined;
   slowSyncs?(): readonly SlowSync[] | undefined;
-  /** See `WorldConfig.hasEarlierFaults`. */
-  readonly hasEarlierFaults?: boolean;
   /** Like `persist`, for a write whose sync ends after this time on the node's clock. */
   persistFor?(ms: number): number;
   /** Passes a tick to the observer. Unlike a log event, it is in no trace and no hash. */

@@ -6,8 +6,7 @@ import type { World } from '../world-interface.ts';
 /** Signs as a node or a client. The caller must be entitled to the signer's secret. */
 export function signAs(world: World, signer: string, payload: Plain): Signature {
   const secret = hashPlain(world.draws.streams.signatures, signer);
-  const isExact = world.config.hasEarlierFaults !== true;
-  return { signer, tag: finish(hashPlain(secret, payload, 0, isExact)) };
+  return { signer, tag: finish(hashPlain(secret, payload, 0, true)) };
 }
 
 /** Returns a function that verifies a signature. Verifying needs no secret. */

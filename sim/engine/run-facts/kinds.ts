@@ -91,8 +91,6 @@ export type PlainKind =
   | 'updates-lost'
   /** The history is valid only because a read of null says nothing. */
   | 'read-in-doubt'
-  /** A node changed an object after it had been sent, and other nodes may have had that object. */
-  | 'message-changed'
   /** A node decided something. */
   | 'has-decision'
   /** No node did, although the protocol should. */

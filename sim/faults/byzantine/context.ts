@@ -123,7 +123,7 @@ export class LieContext {
   /** The first message, in its place and by its sender, with the content of the second. */
   withContentOf(message: object, other: object): Plain {
     const { adversary, isSelf } = this;
-    if (!adversary.readsHeaders) return withContentOf(message, other, isSelf) as Plain;
+    if (!adversary.liesToClass) return withContentOf(message, other, isSelf) as Plain;
     const mixed = withContentOf(flattened(message as Part), flattened(other as Part), isSelf);
     return nested(mixed) as Plain;
   }

@@ -58,7 +58,7 @@ function tell(world: World, fault: LieFault): Performed {
   if (altered === null) return skipped(fault, 'it has no such field');
   const draft = altersSignature(event, fault) ? altered : signed(world, adversary, event, altered);
   // Such a lie always gets new signatures.
-  const content = adversary.readsHeaders ? altered : draft;
+  const content = adversary.liesToClass ? altered : draft;
   if (isEqual(content, event.payload)) return skipped(fault, 'it says nothing else');
   adversary.mark(from);
   if (also !== true) world.schedule.remove(event);
@@ -82,7 +82,7 @@ function makeUp(world: World, from: number, to: number, fault: LieFault): Perfor
   const said = opened(
     world,
     from,
-    adversary.readsHeaders ? signed(world, adversary, link, draft) : draft,
+    adversary.liesToClass ? signed(world, adversary, link, draft) : draft,
     fault,
     null,
   );
@@ -99,7 +99,7 @@ function saidInstead(
 ): Payload | null {
   const signers = { memory: adversary.memory, owned: keysOf(world, from) };
   const renewed = (lie: Payload, path = ''): Payload =>
-    adversary.readsHeaders
+    adversary.liesToClass
       ? withoutGuessedTags(signers, lie)
       : resigned(world, signers, payload, lie, path);
   if (instead !== undefined) return renewed(instead as Payload);
@@ -122,7 +122,6 @@ function signed(
   { from, actor }: Pick<PendingEvent, 'from' | 'actor'>,
   altered: Payload,
 ): Payload {
-  if (adversary.signsByFields) return altered;
   const { memory, openSignatures } = adversary;
   const owned = keysOf(world, from);
   const signer: Signer = {

@@ -79,7 +79,7 @@ export function withSignatures<T>(
 }
 
 /** A copy with the selected parts renewed, or the same object if none changes. */
-export function withParts(
+function withParts(
   whole: object,
   renew: (key: string, item: unknown) => unknown,
   isMeant: (item: unknown) => boolean,
@@ -145,7 +145,7 @@ function counterpart(
 const withoutSignatures = new WeakMap<object, object>();
 
 /** The object without its top-level signatures. */
-export function unsigned(value: unknown): unknown {
+function unsigned(value: unknown): unknown {
   if (!isMapping(value)) return value;
   let bare = withoutSignatures.get(value);
   if (bare === undefined) {

@@ -7,13 +7,11 @@ import type { Adversary, FaultAction, Payload, PendingEvent } from '../../engine
 import type { AttackLack, Plain, Signature, Warning, World } from '../../engine/index.ts';
 import type { ByzantineFault, Alteration } from '../fault.ts';
 import { shuffled } from '../nodes.ts';
-import { AnyLayoutSignatures } from './any-layout-signatures.ts';
 import { Labels } from './labels.ts';
 import { Ledger } from './ledger.ts';
 import { Memory } from './memory.ts';
-import type { OpenSignatures } from './open-signatures.ts';
+import { OpenSignatures } from './open-signatures.ts';
 import type { Part } from './parts.ts';
-import { RecordSignatures } from './record-signatures.ts';
 import { isAlterable } from './structure.ts';
 
 /** What a protocol can use to forge its own messages. */
@@ -36,12 +34,6 @@ export interface AdversaryConfig {
   readonly drawn: number;
   /** If true, random nodes are added to the named ones. Otherwise `drawn` is the total. */
   readonly isBeyondTolerance?: boolean;
-  /** If true, lies do not learn a class's own labels for its nodes. */
-  readonly ignoresLabels?: boolean;
-  /** If true, lies to a class take a header for one value, and a record for what is signed. */
-  readonly ignoresHeaders?: boolean;
-  /** If true, a lie is signed over the record around its signature. */
-  readonly signsByFields?: boolean;
   readonly own: OwnLies | null;
 }
 
@@ -92,9 +84,6 @@ export class ByzantineAdversary implements Adversary {
   signers: readonly string[] = [];
   /** What the attack on a class has had to do without. */
   lacks: readonly AttackLack[] = [];
-  signsByFields: boolean;
-  learnsLabels: boolean;
-  readsHeaders = false;
   private labels: Labels | null = null;
   private groups: readonly (readonly number[])[] = [];
   private readonly propose: Proposer;
@@ -102,16 +91,11 @@ export class ByzantineAdversary implements Adversary {
   constructor(config: AdversaryConfig, propose: Proposer) {
     this.config = config;
     this.propose = propose;
-    this.signsByFields = config.signsByFields === true;
-    this.learnsLabels = config.ignoresLabels !== true;
   }
 
   begin(world: World): void {
     const { named, drawn, isBeyondTolerance = false } = this.config;
-    if (world.protocol.hasOpaqueState && !this.signsByFields) {
-      this.readsHeaders = this.learnsLabels && this.config.ignoresHeaders !== true;
-      this.openSignatures = this.readsHeaders ? new AnyLayoutSignatures() : new RecordSignatures();
-    }
+    if (world.protocol.hasOpaqueState) this.openSignatures = new OpenSignatures();
     // The draws do not depend on the names, so naming a drawn node changes nothing.
     const stream = hashPlain(world.draws.streams.faults, 'liars');
     const draw = (bound: number) => world.draws.draw(stream, 0, bound);
@@ -119,6 +103,11 @@ export class ByzantineAdversary implements Adversary {
     for (const node of shuffled(world.nodes.length, draw).slice(0, drawn)) {
       if (isBeyondTolerance || this.members.length < drawn) this.mark(node);
     }
+  }
+
+  /** Lies to a class look inside its headers, and sign any layout. */
+  get liesToClass(): boolean {
+    return this.openSignatures !== null;
   }
 
   isByzantine(node: number): boolean {
@@ -151,11 +140,10 @@ export class ByzantineAdversary implements Adversary {
 
   sent(world: World, event: PendingEvent): void {
     this.memory.saw(event.from, event.payload);
-    this.openSignatures?.saw(world, event.payload);
-    if (world.protocol.hasOpaqueState && this.learnsLabels) {
+    this.openSignatures?.saw(event.payload);
+    if (world.protocol.hasOpaqueState) {
       // Early in a run, each author may have sent only one type, which then looks like its label.
-      const skipped = world.config.hasEarlierFaults === true ? [] : ['type'];
-      this.labelsIn(world).saw(event.from, event.payload as Part, skipped);
+      this.labelsIn(world).saw(event.from, event.payload as Part, ['type']);
     }
     // In untimed order, only the search or a schedule injects lies.
     if (this.active.length === 0 || world.draws.strategy.order !== 'timed') return;
@@ -208,9 +196,6 @@ export class ByzantineAdversary implements Adversary {
     copy.doubtfulLie = this.doubtfulLie;
     copy.lacks = this.lacks;
     copy.signers = this.signers;
-    copy.signsByFields = this.signsByFields;
-    copy.learnsLabels = this.learnsLabels;
-    copy.readsHeaders = this.readsHeaders;
     copy.labels = this.labels?.fork() ?? null;
     copy.groups = this.groups;
     return copy;

@@ -28,8 +28,7 @@ export function endClockStep(world: World, fault: Kind<'clock-step'>): void {
     const { clock, id } = world.own(node);
     const beforeUs = jumpedUs(world, id);
     const others = endSpan(world, jumpSpan(id), fault.byUs);
-    const drifts = clock.driftPpm !== 0 && world.config.hasEarlierFaults !== true;
-    if (others.length > 0 || drifts) clock.step(jumpedUs(world, id) - beforeUs);
+    if (others.length > 0 || clock.driftPpm !== 0) clock.step(jumpedUs(world, id) - beforeUs);
     else clock.step(world.now - clock.read(world.now));
   }
 }

@@ -153,7 +153,6 @@ function setDelay(world: World, index: number, slowUs: number): void {
   const { disk, id } = node;
   const isFaster = slowUs < disk.faults.slowUs;
   disk.faults.slowUs = slowUs;
-  if (world.config.hasEarlierFaults === true) return;
   const healAt = nextHealOfDisks(world);
   disk.slowdowns = spansOf(world, spanOf('slow', id))
     .filter(({ amount }) => amount > 0)

@@ -35,10 +35,9 @@ export class LinkRule implements Rule {
     const { network } = world;
     this.name = linkRuleName(fault);
     this.fault = fault;
-    const isCurrent = world.config.hasEarlierFaults !== true;
-    this.addsCopies = isCurrent && (fault.kind === 'duplicate' || fault.kind === 'replay-old');
+    this.addsCopies = fault.kind === 'duplicate' || fault.kind === 'replay-old';
     // On a `fifo` link, an old copy could only hold up the later messages.
-    const isRuledOut = isCurrent && fault.kind === 'replay-old' && network.config.fifo;
+    const isRuledOut = fault.kind === 'replay-old' && network.config.fifo;
     this.touches = isRuledOut ? () => false : linksOf(world, fault);
     this.world = {
       spread: network.config.spread,

@@ -19,7 +19,7 @@ export function performRequest(world: World, fault: RequestFault): Performed {
   if (world.protocol.signsRequests === true) {
     const content = { client: CLIENT, sequence, command };
     const signature = signAs(world, CLIENT, content);
-    if (world.adversary?.signsByFields !== true) world.adversary?.signed(signature, content);
+    world.adversary?.signed(signature, content);
     Object.assign(request, { signature });
   }
   world.schedule.add(EventKind.request, world.now, node, -1, request, '', '', sequence);

@@ -14,8 +14,6 @@ interface Stall {
   readonly isOfKernel: (message: AnyMessage, from: number) => boolean;
   /** Null if only a heal ends it. */
   readonly untilUs: number | null;
-  /** False up to 0.13.0: a datagram was lost, or arrived at `untilUs` whatever else happened. */
-  readonly holds: boolean;
 }
 
 /**
@@ -25,6 +23,8 @@ interface Stall {
 export class StallRule implements Rule {
   readonly name: string;
   readonly touches: Stall['touches'];
+  /** The engine keeps what it drops, until no rule does. */
+  readonly holds = true;
   private readonly stall: Stall;
   /** The connection that it has picked. */
   held: string | null;
@@ -33,22 +33,14 @@ export class StallRule implements Rule {
     [this.name, this.touches, this.stall, this.held] = [stall.name, stall.touches, stall, held];
   }
 
-  get holds(): boolean {
-    return this.stall.holds;
-  }
-
   judge(packet: Packet): Verdict {
-    const { from, to, now } = packet;
+    const { from, to } = packet;
     if (!this.touches(from, to)) return pass;
     const message = packet.payload as AnyMessage;
     const { stream } = message;
     const way = `${from} ${to} ${stream?.key} ${stream?.up}`;
     if (this.held === null && !this.stall.isOfKernel(message, from)) this.held = way;
-    if (this.held !== way) return pass;
-    const { untilUs } = this.stall;
-    // The engine keeps what is held until no rule drops it.
-    if (this.holds || stream !== undefined || untilUs === null) return drop;
-    return { kind: 'deliver', afterUs: [Math.max(0, untilUs - now) + packet.latency()] };
+    return this.held === way ? drop : pass;
   }
 
   hash(now: number): number {
@@ -89,8 +81,7 @@ export function performStall(world: World, fault: StallFault): Performed {
     (message.stream.reset === true ||
       protocol.kernel?.retransmission(message, options, nodeIds[from] as string).isProbe === true);
   const untilUs = forUs === undefined ? null : world.now + forUs;
-  const holds = world.config.hasEarlierFaults !== true;
-  network.add(new StallRule({ name, touches, isOfKernel, untilUs, holds }, active?.held));
+  network.add(new StallRule({ name, touches, isOfKernel, untilUs }, active?.held));
   return { done, undo: { kind: 'end', what: 'stall', fault: done } };
 }
 

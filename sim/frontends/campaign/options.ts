@@ -1,6 +1,6 @@
 /** The options of a test that a campaign stores, and which of them concern one of its scenarios. */
 import { flagsText } from '../../pipeline/index.ts';
-import { isServer, takesBin, type Scenario } from '../../scenario/index.ts';
+import { isServer, takesBin, todaysStrategy, type Scenario } from '../../scenario/index.ts';
 import type { Job, Manifest } from './records.ts';
 import { KEPT, regressionFolder } from './regressions.ts';
 
@@ -33,7 +33,9 @@ export function binsFor(
 export function searchFlags({ file, arm, seed }: Job, manifest: Manifest): string {
   const scenario = manifest.targets.find((one) => one.file === file)?.scenario;
   return flagsText({
-    ...(arm === KEPT ? { regressions: regressionFolder(manifest, file) } : { strategy: arm, seed }),
+    ...(arm === KEPT
+      ? { regressions: regressionFolder(manifest, file) }
+      : { strategy: todaysStrategy(arm), seed }),
     faults: manifest.faults,
     bounds: scenario?.bounds === undefined ? undefined : manifest.bounds,
     machine: scenario?.machine === undefined ? undefined : manifest.machine,

@@ -44,13 +44,6 @@ const CHECK_KEYS = ['workload', 'consistency_requirement', ...RULE_KINDS];
 const USUAL_NODES = 3;
 const MOST_NODES = 1000;
 
-const HIDDEN_OVERFLOW = {
-  until: '0.13.0',
-  bug: 'A stack overflow in `submit` counted as a refusal.',
-  mutant: 'submit-hides-overflow',
-  isOfHost: true,
-} as const;
-
 /** What the trial start of a class needs. The scenario's own check reports wrong values later. */
 function startIn(scenario: unknown): { readonly nodes: number; readonly options: object } {
   const { cluster_config: cluster, options } = isObject(scenario) ? scenario : {};
@@ -84,8 +77,6 @@ export function classEntry(
     }
     const entry: ProtocolEntry = {
       ...own,
-      create: (bugs) => (bugs.includes(HIDDEN_OVERFLOW.mutant) ? loaded.hidingOverflow : protocol),
-      corrections: [HIDDEN_OVERFLOW],
       consistency: 'linearizable',
       invariants: all,
       unpromised,
@@ -172,11 +163,7 @@ function inheriting(own: ProtocolEntry, known: Catalogue): ProtocolEntry {
   if (original === undefined || original.create([]).paper !== protocol.paper) return own;
   const kept = original.invariants.filter(({ id }) => !own.invariants.some((one) => one.id === id));
   const invariants = [...guardedInvariants(own.name, kept), ...own.invariants];
-  const create = (bugs: readonly string[]): AnyProtocol =>
-    (original.corrections ?? [])
-      .filter(({ mutant }) => mutant !== undefined && bugs.includes(mutant))
-      .reduce((next, correction) => correction.restore?.(next) ?? next, protocol);
-  const entry = { ...original, name: own.name, create, invariants, mutants: [] };
+  const entry = { ...original, name: own.name, create: () => protocol, invariants, mutants: [] };
   delete entry.exhaustion;
   return entry;
 }

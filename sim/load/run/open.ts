@@ -6,7 +6,7 @@ import type { Catalogue } from '../../scenario/index.ts';
 import { completeText, type Completing } from './complete.ts';
 import { openRepeatable } from './repeatable.ts';
 import { catalogueFor, movedDraft, withServices } from '../registry/index.ts';
-import { readSubject, withDraft, withFields, withItsClient } from './subject.ts';
+import { readSubject, withDraft, withFields } from './subject.ts';
 import type { Opened, Subject } from './subject.ts';
 
 /**
@@ -23,7 +23,7 @@ export async function openScenario(
     completeText(written, { ...options, ...purpose }),
   );
   const late = opened.ok ? lateServersOf(opened.open) : new Map<string, number>();
-  if (late.size === 0) return opened.ok ? { ok: true, open: withItsClient(opened.open) } : opened;
+  if (late.size === 0) return opened;
   // Programs may share a YAML anchor, so the whole section is written anew.
   const draft = Draft.of(text);
   const programs = withReady((draft.at('programs') ?? {}) as Record<string, object>, late);

@@ -1,7 +1,6 @@
 /** A validated scenario that can be prepared for any number of runs. */
 import { isAbsolute, resolve } from 'node:path';
 import { isCore } from '../../compiled/index.ts';
-import { EARLIER_CLIENT } from '../../earlier/index.ts';
 import { catalogue, entryOf, withEntry, withStateMachine } from '../registry/index.ts';
 import { classEntry, isClassFile, isClassModule, withNodeRulesNow } from '../registry/index.ts';
 import type { LoadClass } from '../../programs/classes/index.ts';
@@ -16,7 +15,6 @@ import type {
 } from '../../scenario/index.ts';
 import { isFile } from '../../support/io/index.ts';
 import { completed } from './complete.ts';
-import { followsSchedule, mayNeedEarlierClient } from './schedule-trial.ts';
 
 /** A checked scenario with its protocol, from which the world of each seed is made. */
 export interface Subject {
@@ -62,17 +60,7 @@ export function subject(
   const known = withNodeRulesNow(withModule(plain, module, loadClass), plain);
   const draft = completed(written, { file, catalogue: known });
   if (!(draft instanceof Draft)) throw unusable(draft);
-  return withItsClient(subjectOf(draft, file, known));
-}
-
-/** The subject with the client of version 0.13.0, if only that one can follow its schedule. */
-export function withItsClient(written: Subject): Subject {
-  if (!mayNeedEarlierClient(written) || followsSchedule(written)) return written;
-  const earlier = changed(written, EARLIER_CLIENT);
-  if (!followsSchedule(earlier)) return written;
-  const remark = 'the schedule needs the clients of version 0.13.0, so retry.earlier_client is set';
-  const { remarks = [] } = written;
-  return withFields(written, withFields(earlier, { remarks: [...remarks, remark] }));
+  return subjectOf(draft, file, known);
 }
 
 /** `simulate` takes functions, but a subject must be a scenario that a trace can store. */

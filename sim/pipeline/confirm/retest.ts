@@ -1,8 +1,7 @@
 /** Begins a test anew if a setting of the simulator has decided its result. */
-import { machineWith } from '../../earlier/index.ts';
 import { NotSimulatedError } from '../../engine/index.ts';
-import type { Subject } from '../../load/run/index.ts';
-import { withEdits } from '../as-recorded.ts';
+import { changed, withFields, type Subject } from '../../load/run/index.ts';
+import { nodeKindOf, setting } from '../../scenario/index.ts';
 import { withSeparate } from './stateful.ts';
 
 /** Settings that make a test more faithful, but slower or less portable. Campaigns store them. */
@@ -16,7 +15,17 @@ export interface Settings {
 export function withSettings(subject: Subject, settings: Settings, seed: string): Subject {
   const { separate = [], hostDetails } = settings;
   const apart = separate.length === 0 ? subject : withSeparate(subject, separate);
-  return hostDetails ? withEdits(apart, machineWith(['host_details'], apart, seed)) : apart;
+  return hostDetails ? withHostMath(apart, seed) : apart;
+}
+
+/** A mapping cannot say `mild`, so it states each behaviour of such a machine. */
+function withHostMath(subject: Subject, seed: string): Subject {
+  const { scenario } = subject;
+  const plan = nodeKindOf(subject).machine?.(scenario, seed);
+  if (plan === undefined) return subject;
+  const stated = scenario.machine === 'mild' ? plan : scenario.machine;
+  const machine = { ...(typeof stated === 'object' && stated), host_details: true };
+  return withFields(subject, changed(subject, setting({ machine })));
 }
 
 /** The caller must repeat its test with these settings. The message tells the user so. */

@@ -11,7 +11,6 @@ import { withEndedChecks } from '../failure.ts';
 import { drive } from '../interruptible.ts';
 import { sameEndOfFaults, withTimeline } from '../save/as-scenario.ts';
 import { withTimelineApart } from '../shrink/from-trace.ts';
-import { withEarlierLies, type WithEarlierLies } from './earlier-lies.ts';
 import { TimelinePlayer } from './timeline-player.ts';
 import { withUsualRun } from './usual-run.ts';
 
@@ -19,12 +18,7 @@ import { withUsualRun } from './usual-run.ts';
 const MOST_REPEATS = 3;
 
 /** Why another run takes the place of the written one. */
-export type RepeatCause =
-  | 'length'
-  | 'late-exit'
-  | 'stops-without-faults'
-  | WithEarlierLies['cause']
-  | 'interrupted';
+export type RepeatCause = 'length' | 'late-exit' | 'stops-without-faults' | 'interrupted';
 
 /**
  * Calls `play` with the scenario, and again if another run decides. A trace begins with its
@@ -38,11 +32,6 @@ export async function playToVerdict<Played extends { readonly run: ScenarioRun }
 ): Promise<Played> {
   let subject = written;
   let played = await play(subject);
-  const earlier = await withEarlierLies(written, seed, played.run, interrupted);
-  if (earlier !== null) {
-    subject = earlier.subject;
-    played = await play(subject, earlier.cause);
-  }
   let excusedExit: World['excusedExit'];
   for (let repeats = 0; repeats < MOST_REPEATS && mayBeUndecided(subject, played.run); repeats++) {
     const deciding = await decidingRun(subject, seed, played.run.world, interrupted);

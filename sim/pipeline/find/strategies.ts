@@ -1,6 +1,6 @@
 /** The search strategies that users can select by name. */
 import type { Subject } from '../../load/run/index.ts';
-import { nearest } from '../../scenario/index.ts';
+import { nearest, RETIRED_STRATEGIES } from '../../scenario/index.ts';
 import {
   arms,
   defaultPortfolio,
@@ -31,6 +31,10 @@ export function portfolioNamed(name: string, others: readonly string[] = []): Po
   if (arm !== undefined) return only(arm);
   if (name === EXHAUSTIVE) {
     throw new UsageError(`--strategy: ${EXHAUSTIVE} is for schism search only`);
+  }
+  const successor = RETIRED_STRATEGIES.get(name);
+  if (successor !== undefined) {
+    throw new UsageError(`--strategy: the strategy "${name}" no longer exists; write ${successor}`);
   }
   const names = [...randomStrategies, ...others];
   const near = nearest(name, names);

@@ -3,6 +3,7 @@ import type { Violation } from '../../engine/index.ts';
 import { PROGRESS } from '../../faults/index.ts';
 import { areEndedByKnown, judgedIn, type Tally } from '../../evidence/index.ts';
 import type { Subject } from '../../load/run/index.ts';
+import { todaysStrategy } from '../../scenario/index.ts';
 import { defaultPortfolio, type IsWanted } from '../../search/index.ts';
 import { Activity } from '../../support/io/index.ts';
 import { failureOf, type Failure } from '../failure.ts';
@@ -131,6 +132,7 @@ export function testedIn(tally: Readonly<Tally>, subject: Subject): string[] {
 /** A strategy that has found a failure is likely to find it again. The others get runs too. */
 function strategiesFor({ scenario }: Subject, sought: readonly PastFailure[]): string[] {
   const usable = scenario.allowed_faults === undefined ? randomStrategies : strategiesWithinModel;
-  const finders = usable.filter((name) => sought.some((one) => one.search?.strategy === name));
+  const stored = sought.flatMap(({ search }) => search?.strategy ?? []).map(todaysStrategy);
+  const finders = usable.filter((name) => stored.includes(name));
   return [...new Set([...finders, defaultPortfolio.name])];
 }

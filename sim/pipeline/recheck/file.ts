@@ -5,13 +5,13 @@
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { isMapping } from '../../engine/index.ts';
-import type { Subject } from '../../load/run/index.ts';
-import { classKind, nodeKindOf, readSource, writeYaml, type Edit } from '../../scenario/index.ts';
+import { draftOf, type Subject } from '../../load/run/index.ts';
+import { migrated, migratedChanges, readSource, writeYaml } from '../../scenario/index.ts';
+import type { Edit } from '../../scenario/index.ts';
 import { maskedValue, maskSecrets, resolveSecrets } from '../../support/io/index.ts';
 import { secretReferrer, UsageError } from '../../support/io/index.ts';
 import { packageVersion } from '../../support/package/index.ts';
 import { newerRelease } from '../../support/values/index.ts';
-import { CLASS_MARKS, markFields, PROGRAM_MARKS } from '../../trace/index.ts';
 import { asEdits, changesBetween, isChangeable, OF_RUN, valueAt } from './changes.ts';
 import { publicNames, type Regression } from './known.ts';
 import { replacedInChanges } from './secrets.ts';
@@ -21,19 +21,19 @@ const FORMAT = 1;
 const CONFLICT_MARKER = /^(?:<{7}|={7}|>{7})(?:\s|$)/m;
 
 const position = z.int().min(0).max(1e9);
+const values = z.record(z.string(), z.unknown()).transform(migratedChanges);
 /** Unknown keys are skipped, except in `changes`, which has all that decides the run. */
 const schema = z.object({
   format: z.literal(FORMAT),
   /** The version of Schism that wrote the file. */
   release: z.string().optional(),
-  ...markFields,
   invariant: z.string(),
   key: z.string().optional(),
   kind: z.string().optional(),
   message: z.string(),
   seed: z.string().min(1).max(200),
   /** Null removes a key. */
-  changes: z.record(z.string(), z.unknown()).superRefine((changes, context) => {
+  changes: values.superRefine((changes, context) => {
     for (const [key, value] of Object.entries(changes)) {
       if (!isChangeable(key, value)) context.addIssue(`a file cannot set ${key}`);
     }
@@ -41,7 +41,7 @@ const schema = z.object({
   course: z.object({ events: position, hashes: z.string() }).optional(),
   search: z.object({ runs: z.int().min(0), strategy: z.string().optional() }).optional(),
   /** The values that the test had in their place. */
-  replaced: z.record(z.string(), z.unknown()).default({}),
+  replaced: values.default({}),
   /** The faults of the test that those of the run come from. */
   stated: z.array(statedFault).default([]),
   anchors: z
@@ -69,8 +69,6 @@ export function regressionText(known: Regression, message: string, test: Subject
   const data = {
     format: FORMAT,
     release: packageVersion(),
-    ...(nodeKindOf(test).machine !== undefined && PROGRAM_MARKS),
-    ...(nodeKindOf(test) === classKind && CLASS_MARKS),
     invariant,
     key: known.key,
     kind,
@@ -111,8 +109,8 @@ export function parseRegression(text: string): RegressionFile {
 export function editsOf({ changes, replaced }: RegressionFile, test: Subject): Edit[] {
   const applies = (key: string): boolean => {
     if (OF_RUN.includes(key)) return true;
-    const before = maskedValue(replaced[key], resolveSecrets);
-    const now = valueAt(test, key);
+    const before = maskedValue(replaced[key] ?? null, resolveSecrets);
+    const now = migrated(draftOf(test)).at(...key.split('.')) ?? null;
     // Files of 0.5.0 have masks in place of references.
     return isDeepStrictEqual(now, before) || isDeepStrictEqual(maskedValue(now), before);
   };

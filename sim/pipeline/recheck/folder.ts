@@ -23,8 +23,6 @@ import { settlerOf } from '../target.ts';
 import { violationOf } from '../shrink/from-trace.ts';
 import { searchAnew, testedIn, type AnewOptions } from './anew.ts';
 import { withLimitsOf, withNodes } from './changes.ts';
-import { hadFlaws, storedRegression } from '../../earlier/index.ts';
-import { asStored } from '../as-recorded.ts';
 import { editsOf, parseRegression, regressionText } from './file.ts';
 import { Inquiry, type Answer } from './inquiry.ts';
 import { inherited, isSameFailure, knownIn, type Regression } from './known.ts';
@@ -308,9 +306,8 @@ export class Regressions {
     }
     const dropped = droppedKind(read.open, file.stated, test);
     if (dropped === undefined) {
-      const stored = storedRegression(file);
-      const subject = withUsualRun(asStored(stored, withLimitsOf(test, read.open), 'retest'), test);
-      return withRuleUnmasked({ ...file, subject, predatesFineClocks: hadFlaws(stored, subject) });
+      const subject = withUsualRun(withLimitsOf(test, read.open), test);
+      return withRuleUnmasked({ ...file, subject });
     }
     const why = `its ${dropped} is no longer among the test's faults`;
     const message = `${path} was not tried: ${why}; allow that fault, or delete the file`;

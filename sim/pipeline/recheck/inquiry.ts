@@ -3,7 +3,6 @@ import { WARNING_GROUP, type Violation } from '../../engine/index.ts';
 import { mayBeEntryFor, nodeKindOf } from '../../scenario/index.ts';
 import type { Failure } from '../failure.ts';
 import type { Work } from '../shrink/play.ts';
-import { withoutEarlierFlaws } from '../as-recorded.ts';
 import { isSameFailure, type Regression } from './known.ts';
 import { nearSchedule } from './near-schedule.ts';
 import { nearTimeline } from './near-timeline.ts';
@@ -37,8 +36,6 @@ export interface Listener {
 export const LEAST_RUNS = 40;
 const MOST_RUNS = 400;
 const WORK = 200_000;
-/** The runs in which today's simulation must show a failure that an earlier one has. */
-const CONFIRMING_RUNS = 10;
 
 export class Inquiry {
   readonly known: Regression;
@@ -47,8 +44,6 @@ export class Inquiry {
   runs = 0;
   /** The work of its costliest run. */
   mostWork = 0;
-  /** `known` without the flaws of an earlier simulation. Only the saved run keeps those. */
-  private readonly current: Regression;
   private readonly player: Player;
   private readonly isOver: () => boolean;
   private readonly listener: Listener;
@@ -69,9 +64,6 @@ export class Inquiry {
     this.hasCostlyStart =
       nodeKindOf(subject).runsPrograms === true || protocol.hasOpaqueState === true;
     this.known = known;
-    this.current = known.predatesFineClocks
-      ? { ...known, subject: withoutEarlierFlaws(subject) }
-      : known;
     this.player = new Player(invariant, isOver, known.key);
     this.isOver = isOver;
     this.listener = listener;
@@ -119,7 +111,9 @@ export class Inquiry {
     const { known, player } = this;
     const workBefore = this.work;
     const attempt = this.runs++;
-    const failure = yield* attempt === 0 ? this.playSaved() : this.play(this.current, attempt);
+    const near = known.subject.scenario.schedule.length > 0 ? nearSchedule : nearTimeline;
+    const failure = yield* near(known, attempt, player);
+    if (attempt === 0) this.excuse = player.excuse;
     this.mostWork = Math.max(this.mostWork, this.work - workBefore);
     if (failure !== null) this.note(failure);
     if (this.runs > 1 || this.isOver()) return;
@@ -136,27 +130,6 @@ export class Inquiry {
     const outcome = this.outcome();
     const doubts = { ...(mayBeAccepted && { mayBeAccepted }), ...(excuse && { excuse }) };
     return { outcome, failure, runs, work, ...(!failure && doubts) };
-  }
-
-  private play(known: Regression, attempt: number): Work<Failure | null> {
-    const near = known.subject.scenario.schedule.length > 0 ? nearSchedule : nearTimeline;
-    return near(known, attempt, this.player);
-  }
-
-  /** The failure of the saved run, with its events, unless only an earlier simulation has it. */
-  private *playSaved(): Work<Failure | null> {
-    const { known, current } = this;
-    const failure = yield* this.play(known, 0);
-    this.excuse = this.player.excuse;
-    if (failure === null || current.subject === known.subject) return failure;
-    let other: Failure | null = null;
-    for (let attempt = 0; attempt < CONFIRMING_RUNS && !this.isOver(); attempt++) {
-      const today = yield* this.play(current, attempt);
-      if (today?.violation.invariant === failure.violation.invariant) return failure;
-      other ??= today;
-    }
-    this.excuse = 'earlier-simulation';
-    return other;
   }
 
   private outcome(): Answer['outcome'] {

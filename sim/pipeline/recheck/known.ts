@@ -1,5 +1,4 @@
 /** A past failure, in a form that outlives changes of the code. */
-import { hadFlaws, storedTrace } from '../../earlier/index.ts';
 import type { Violation } from '../../engine/index.ts';
 import { aliasKeysOf, isEventual, failureKey, legacyKindOf } from '../../engine/index.ts';
 import { rowOf, writeFault, type Fault, type WrittenStep } from '../../faults/index.ts';
@@ -34,8 +33,6 @@ export interface Regression extends PastFailure {
   readonly subject: Subject;
   /** No schedule can express its steps, so runs of `subject` say nothing about it. */
   readonly isLost?: true;
-  /** It was saved before 0.10.0, so `subject` has the flaws of that simulation. */
-  readonly predatesFineClocks?: boolean;
 }
 
 /** The names that a stored failure has in any case, even if an env file has the same words. */
@@ -66,7 +63,6 @@ export function knownIn(trace: Trace, written: Subject): Regression | null {
   if (violation === null) return null;
   const { seed } = trace.header;
   const names = publicNames(written, violation.invariant);
-  const predatesFineClocks = hadFlaws(storedTrace(trace), written);
   const past = {
     invariant: violation.invariant,
     ...(violation.key === undefined
@@ -75,7 +71,6 @@ export function knownIn(trace: Trace, written: Subject): Regression | null {
     seed,
     course: courseOf(trace.events),
     search: searchIn(trace, written),
-    ...(predatesFineClocks && { predatesFineClocks }),
   };
   const { schedule, after_schedule: after } = written.scenario;
   if (isAsPlayed(trace.header, schedule.length > 0 && after !== 'continue')) {

@@ -3,7 +3,7 @@
  * trace records that test, and a recheck repeats it.
  */
 import { subjectOf, tryChanged, type Subject } from '../../load/run/index.ts';
-import { removing } from '../../scenario/index.ts';
+import { migratedChanges, removing } from '../../scenario/index.ts';
 import { withSearch, type Trace } from '../../trace/index.ts';
 import { withoutDrawnFaults } from '../find/fault-model.ts';
 import type { Recording } from '../save/as-scenario.ts';
@@ -111,7 +111,8 @@ export async function openOrigin(
   written: Subject,
 ): Promise<Origin | null> {
   if (search?.changes === undefined) return null;
-  const { runs, strategy, testRuns, changes } = search;
+  const { runs, strategy, testRuns } = search;
+  const changes = migratedChanges(search.changes);
   const entries = Object.entries(changes);
   const isAllowed = ([key, value]: [string, unknown]): boolean =>
     key === MODEL || key === SKIP || isChangeable(key, value);

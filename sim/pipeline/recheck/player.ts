@@ -17,7 +17,7 @@ export interface Candidate extends Pick<Failure, 'subject' | 'seed' | 'timeline'
 }
 
 /** Why the failure of a run does not count. */
-export type Excuse = 'late-exit' | 'stops-without-faults' | 'earlier-simulation';
+export type Excuse = 'late-exit' | 'stops-without-faults';
 
 const SLICE = 32;
 

@@ -8,7 +8,6 @@ import type { Work } from '../shrink/play.ts';
 import { settlerOf } from '../target.ts';
 import { searchAnew, type AnewOptions, type Searched } from './anew.ts';
 import { repeatedEvents } from './course.ts';
-import { withoutEarlierFlaws } from '../as-recorded.ts';
 import { Inquiry, LEAST_RUNS, type Answer, type Listener } from './inquiry.ts';
 import { isSameFailure, type Regression } from './known.ts';
 import { openOrigin, SINGLE_RUN } from './origin.ts';
@@ -48,7 +47,7 @@ export async function recheck(
   const nearRuns = isLimited && isCostly ? Math.max(CLOSEST_RUNS, share) : Infinity;
   const near = await drive(askNear(inquiry, nearRuns, isOver), settlerOf(known.subject));
   if (origin === null || !isMissed(known, near)) return near;
-  const test = saved.predatesFineClocks ? withoutEarlierFlaws(origin.test) : origin.test;
+  const { test } = origin;
   if (origin.runs === SINGLE_RUN) return afterOwnRun({ ...known, subject: test }, near, isOver);
 
   // Costly runs lower the least size of the search, as they do the number of nearby runs.

@@ -14,7 +14,6 @@ export function isRepeated({ course }: Regression, { repeated }: Answer): boolea
 const EXCUSES: Record<Excuse, string> = {
   'late-exit': 'in the saved run, a program now gives up late in the outage and exits',
   'stops-without-faults': 'the service also stops without faults',
-  'earlier-simulation': 'the saved run fails only as Schism simulated it before 0.10.0',
 };
 
 const ACCEPTED = 'the saved run has a failure that `known` accepts';

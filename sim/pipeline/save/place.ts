@@ -133,7 +133,7 @@ export function isOwn(stem: string, place: Place): boolean {
   if (editedBeside(`${stem}.msgpack`, saved) !== null) return false;
   const test = saved.footer?.savedBy?.test;
   if (test !== undefined) return test === stampOf(place).test || isExpectedByBoth(saved, place);
-  return place.owner.hasMade?.(saved) ?? mayRepeatOldSearch(place.owner, saved);
+  return place.owner.hasMade?.(saved) ?? false;
 }
 
 /** An expected violation is a pass, so the same test with other flags may replace it. */
@@ -142,12 +142,6 @@ function isExpectedByBoth({ footer }: TraceEnds, place: Place): boolean {
   const { violation, savedBy } = footer ?? {};
   if (!scenario || !violation || savedBy?.expecting !== stampOf(place).expecting) return false;
   return mayViolate(expectationOf(scenario), violation.invariant);
-}
-
-/** Up to 0.10.0 only the name told which search had saved a trace. Scripts rely on that name. */
-function mayRepeatOldSearch({ command }: Owner, { footer }: TraceEnds): boolean {
-  const isSearch = command === 'search' || command === 'test';
-  return isSearch && footer?.search !== undefined && footer.savedBy === undefined;
 }
 
 /** Null if the file is missing, or is no trace. */

@@ -25,6 +25,7 @@ import {
   markWrongStep,
   rareNeeds,
   replayStory,
+  storyFor,
   reportsBeside,
   saveWriteUp,
   shrinkText,
@@ -325,7 +326,8 @@ function saveLimit({ subject, seed }: LoggedRun, place: Place, style: Style): st
   const about = { engine: packageVersion(), file, text, mutants: scenario.mutants };
   const parts: Uint8Array[] = [];
   let hasBegun = false;
-  const observers = [{ begin: () => void (hasBegun = true), afterEvent() {} }];
+  const story = storyFor(subject);
+  const observers = [story, { begin: () => void (hasBegun = true), afterEvent() {} }];
   try {
     runScenario(subject.prepare(seed), {
       observers,
@@ -335,7 +337,8 @@ function saveLimit({ subject, seed }: LoggedRun, place: Place, style: Style): st
   } catch (again) {
     if (!(again instanceof EndlessError) || !hasBegun) return null;
   }
-  const kept = { text, hasSchedule: true, bytes: joinParts(parts), storyData: null, writeUp: null };
+  const bytes = joinParts(parts);
+  const kept = { text, hasSchedule: true, bytes, storyData: story.finish(), writeUp: null };
   return writeArtifacts(kept, place, style)?.trace ?? null;
 }
 

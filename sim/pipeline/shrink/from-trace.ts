@@ -4,8 +4,7 @@ import type { TimedFault } from '../../faults/index.ts';
 import { changed, type Subject } from '../../load/run/index.ts';
 import { drawnTimeline, faultOf, nodeKindOf, removing } from '../../scenario/index.ts';
 import { stepsOf, type Trace } from '../../trace/index.ts';
-import { goingPast, onDemandWarningsIn } from '../find/early-warnings.ts';
-import { openTrace } from '../as-recorded.ts';
+import { openTrace } from '../open-trace.ts';
 import { withUsualRun } from '../ending/usual-run.ts';
 import type { Failure } from '../failure.ts';
 import { withoutDrawnFaults } from '../find/fault-model.ts';
@@ -15,21 +14,12 @@ export async function failureIn(trace: Trace): Promise<Failure | null> {
   const { header, events } = trace;
   const violation = violationOf(trace);
   if (violation === null) return null;
-  const subject = pastUnrecorded(await openTrace(trace), trace);
+  const subject = await openTrace(trace);
   const atEnd = events.at(-1)?.violation === undefined;
   const { seed, asPlayed } = header;
   const usual = withUsualRun(subject);
   const shrunkBy = asPlayed === true ? { subject: usual } : withTimelineApart(usual, seed);
   return { seed, steps: stepsOf(trace), violation, atEnd, ...shrunkBy };
-}
-
-/** The release that recorded a Raft's run may have lacked an early warning that it violates. */
-function pastUnrecorded(subject: Subject, { footer }: Trace): Subject {
-  const checked = footer?.verdicts.map(({ id }) => id) ?? [];
-  if (footer?.violation?.invariant.startsWith('raft/') !== true) return subject;
-  const warnings = onDemandWarningsIn(subject).filter((id) => !checked.includes(id));
-  if (warnings.length === 0) return subject;
-  return goingPast(subject, warnings) ?? subject;
 }
 
 export function violationOf({ events, footer }: Trace): Violation | null {

@@ -36,19 +36,6 @@ export function betweenWrites(
   };
 }
 
-/** That state up to version 0.13.0, for its stored runs. It can accuse a right class. */
-export function mixedState(
-  before: ServerObservation | null,
-  after: ServerObservation,
-): ServerObservation {
-  return {
-    ...after,
-    ...(isElectedIn(before, after) && { role: 'candidate', leads: false }),
-    decided: Math.min(after.decided, before?.decided ?? 0),
-    applied: Math.min(after.applied, before?.applied ?? 0),
-  };
-}
-
 function isElectedIn(before: ServerObservation | null, after: ServerObservation): boolean {
   return after.leads && !(before?.leads === true && before.epoch === after.epoch);
 }

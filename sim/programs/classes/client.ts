@@ -1,5 +1,5 @@
 /** The client of a node that does not recognize retries, and so would execute a command twice. */
-import { defaultClient, earlierClient, type ClientState } from '../../../protocols/common/index.ts';
+import { defaultClient, type ClientState } from '../../../protocols/common/index.ts';
 import type { ClientEffects, ClientProtocol } from '../../engine/index.ts';
 
 type State = ClientState & {
@@ -42,19 +42,11 @@ export function cautiousClient(hasRoles: boolean): ClientProtocol<State> {
     if (leaves && chosen !== asked) state.target = chosen;
   };
 
-  return {
-    ...retryingRefusals(defaultClient, afterFailure),
-    earlier: () =>
-      retryingRefusals(earlierClient(defaultClient), (state, _last, effects) =>
-        stayOrLeave(state, effects),
-      ),
-  };
+  return retryingRefusals(afterFailure);
 }
 
-function retryingRefusals(
-  client: ClientProtocol<ClientState>,
-  afterFailure: AfterFailure,
-): ClientProtocol<State> {
+function retryingRefusals(afterFailure: AfterFailure): ClientProtocol<State> {
+  const client = defaultClient;
   return {
     ...client,
     start(given, effects) {

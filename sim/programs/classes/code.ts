@@ -21,8 +21,6 @@ export interface ClassCode {
   readonly replaced: Map<string, Source>;
   readonly heap: HeapWatch;
   readonly instrumented: Instrumented;
-  /** As up to 0.13.0, a stack overflow in `submit` counts as a refusal. */
-  readonly hidesOverflow?: true;
   isCurrent(): boolean;
 }
 

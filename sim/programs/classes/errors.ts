@@ -37,9 +37,8 @@ export function isSlip(stack: string): boolean {
 }
 
 /** Whether an error of `submit` is a bug, and not a way to refuse the command. */
-export function isBugInSubmit({ hidesOverflow }: ClassCode, stack: string): boolean {
-  if (stack.startsWith(OVERFLOW)) return hidesOverflow !== true;
-  return isSlip(stack) || stack.startsWith('AssertionError');
+export function isBugInSubmit(stack: string): boolean {
+  return stack.startsWith(OVERFLOW) || isSlip(stack) || stack.startsWith('AssertionError');
 }
 
 /** For an error that would end the process. The engine makes a violation of a plain `Error`. */

@@ -2,7 +2,7 @@
 import { anyRaft, everyNode, frozenAgreement, type Decisions } from '../../../invariants/index.ts';
 import { sameDataOf } from '../../../invariants/index.ts';
 import type { ServerObservation, VoteSource } from '../../../invariants/index.ts';
-import type { Invariant, Monitor, World, WorldView } from '../../engine/index.ts';
+import type { Invariant, Monitor, WorldView } from '../../engine/index.ts';
 import { clusterDecides, decidesAfterLies, everyMemberDecides } from '../../faults/index.ts';
 import type { ClassCode } from './code.ts';
 import { mistake } from './errors.ts';
@@ -23,11 +23,7 @@ function inputsAt({ nodes }: WorldView, node: number): ClassState['$inputs'] | u
 }
 
 function syncedObservation(world: WorldView, node: number): ServerObservation | null {
-  const inputs = inputsAt(world, node);
-  if (inputs === undefined) return null;
-  const { syncsSingly, showsMixedStates } = (world as World).config.disk;
-  if (syncsSingly !== true) return inputs.observation;
-  return showsMixedStates === true ? inputs.synced.mixed : inputs.synced.observation;
+  return inputsAt(world, node)?.synced.observation ?? null;
 }
 
 function votersOf(code: ClassCode): VoteSource {

@@ -270,7 +270,7 @@ export class LiveNode implements Owner {
     };
     this.attempt(submit, answer, (error) => {
       const text = textOf(error);
-      if (isBugInSubmit(this.code, text)) return this.crash(error);
+      if (isBugInSubmit(text)) return this.crash(error);
       const firstLine = text.split('\n', 1).join('');
       this.noteSubmission(request, 'threw', firstLine);
       this.print(`submit rejected: ${firstLine}`);

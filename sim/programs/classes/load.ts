@@ -20,8 +20,6 @@ interface ClassRequest {
 
 interface LoadedClass extends Checks {
   readonly protocol: AnyProtocol;
-  /** The protocol as it was up to 0.13.0, for the replay of a trace. */
-  readonly hidingOverflow: AnyProtocol;
   readonly exported: Exports;
   readonly searchRequests: (options: object, nodes: readonly NodeId[]) => SearchRequest[];
   /** The names of the observed fields. */
@@ -63,7 +61,6 @@ export function loadClass({ name, path, nodes, options }: ClassRequest): LoadedC
   return {
     searchRequests,
     protocol: coverage.watch(erase(classProtocol(code, probed))),
-    hidingOverflow: erase(classProtocol({ ...code, hidesOverflow: true }, probed)),
     exported,
     fields: Object.keys(probed.seen),
     ...invariantsFor(code, probed),

@@ -4,7 +4,7 @@
  * have got further, and an invariant with a memory must not have seen what followed.
  */
 import type { ServerObservation } from '../../../invariants/index.ts';
-import { betweenWrites, mixedState } from './between-writes.ts';
+import { betweenWrites } from './between-writes.ts';
 import type { Input, Output } from './step.ts';
 
 interface Held {
@@ -17,8 +17,6 @@ interface Held {
 
 export class SyncedView {
   observation: ServerObservation | null = null;
-  /** In place of `observation`, for a scenario with `disk.mixed_states`. */
-  mixed: ServerObservation | null = null;
   /** How many reads and other pieces of work have begun and not ended. */
   openWork = 0;
   private begun = 0;
@@ -59,7 +57,6 @@ export class SyncedView {
   private release(): void {
     for (const { writes, observation, isPartial } of this.held) {
       if (writes > this.ended) return;
-      this.mixed = isPartial ? mixedState(this.observation, observation) : observation;
       this.observation = isPartial ? betweenWrites(this.observation, observation) : observation;
       this.held = this.held.slice(1);
     }

@@ -84,11 +84,6 @@ export function plainWorld(config: WorldConfig, scenario: Scenario): WorldConfig
   const { machine } = scenario;
   const options = {
     ...drawMachine({ ...scenario, machine: 'mild' }, ''),
-    // The setup of an older trace must see the `/proc`, clocks and Redis of its release too.
-    ...(typeof machine === 'object' && machine.minimal_proc === true && { minimal_proc: true }),
-    ...(typeof machine === 'object' &&
-      machine.early_deadlines === true && { early_deadlines: true }),
-    ...(typeof machine === 'object' && machine.still_clocks === true && { still_clocks: true }),
     ...(typeof machine === 'object' &&
       machine.staggered_starts === true && { staggered_starts: true }),
     spares_servers: true,

@@ -61,8 +61,7 @@ export function programsKind(
     },
     machine: (scenario, seed) =>
       drawMachine(scenario, seed, hasExecutables, hasServers, testsServers),
-    // `host_details` also changes the runs of Linux nodes, so a real failure might disappear.
-    ...(!hasExecutables && !hasServers && { hasMathDiffered: () => runtime.hasMathDiffered }),
+    hasMathDiffered: () => runtime.hasMathDiffered,
     sourceLineOf,
     maskSecrets,
     calls: ({ nodes }) =>

@@ -29,8 +29,7 @@ const MOST_STEPS = 50_000;
 /** The options without anything that differs between runs that start alike. */
 export function optionsAtStart(run: ProcessOptions): ProcessOptions {
   const { runSeed: _, harsh: plan = {}, start, ...settings } = run;
-  const { strict_sync, blocking_syncs, folder_order, boot_clocks, host_details, minimal_proc } =
-    plan;
+  const { strict_sync, blocking_syncs, folder_order, boot_clocks } = plan;
   const { seed = run.seed, isLong = false } = start ?? {};
   // Of the machine's behaviours, a start has only those that every run has by default.
   const harsh = {
@@ -40,8 +39,6 @@ export function optionsAtStart(run: ProcessOptions): ProcessOptions {
     ...(!run.isStandIn && boot_clocks && { boot_clocks }),
     // No other run shares a restart.
     ...((run.incarnation ?? 0) > 0 && plan.new_ports && { new_ports: plan.new_ports }),
-    ...(host_details && { host_details }),
-    ...(minimal_proc && { minimal_proc }),
   };
   return { ...settings, seed, harsh, start: { seed, isLong } };
 }

@@ -14,8 +14,6 @@ const PROCESSOR = 'processor';
 /** Raise the version when a change to the model moves runs. Traces without one have the first. */
 const KERNEL_VERSION = '4';
 const KERNEL = 'kernel';
-/** With `host_details` and `minimal_proc`, the model behaves as these versions did. */
-const EARLIER_VERSIONS = ['2', '3'];
 const CHUNK = 1 << 20;
 const digests = new WeakMap<object, string>();
 const facts = new WeakMap<object, Facts>();
@@ -88,7 +86,7 @@ export function hostDifferences(recorded: Facts): HostDifference[] {
   forgetHostFiles();
   const own = new Map([
     [PROCESSOR, processorModel()],
-    [KERNEL, EARLIER_VERSIONS.find((one) => one === recorded[KERNEL]) ?? KERNEL_VERSION],
+    [KERNEL, KERNEL_VERSION],
   ]);
   return Object.entries({ [KERNEL]: '1', ...recorded })
     .map(([name, value]) => ({

@@ -10,7 +10,6 @@ import { stackOf } from './ending.ts';
 import { CallError, Refusal, refuse } from './errors.ts';
 import { quietEpoll } from './files/epoll.ts';
 import { collectStores } from './files/mappings.ts';
-import { lacksCall } from './files/minimal-proc.ts';
 import { withoutProject } from './files/places.ts';
 import { foresee } from './foresight.ts';
 import { isMonitor, wakeMonitors } from './go-monitor.ts';
@@ -214,7 +213,7 @@ function rest(thread: Thread): void {
 
 function hashCall({ kernel, id, call }: Thread): void {
   const number = call[0] as number;
-  const count = lacksCall(kernel, number) ? 1 : (HASHED_WORDS.get(number) ?? 1);
+  const count = HASHED_WORDS.get(number) ?? 1;
   let hash = kernel.callsHash ^ id ^ Math.imul(kernel.now | 0, 0x9e37_79b1);
   for (let i = 0; i < count; i++) {
     const value = call[i] as number;
@@ -232,8 +231,7 @@ function makeCall(thread: Thread): void {
   caughtBy(thread);
   try {
     const handler = handlers[call[0]];
-    if (handler === undefined || lacksCall(thread.kernel, call[0]))
-      refuse(`the system call ${callName(call[0])}`, E.NOSYS);
+    if (handler === undefined) refuse(`the system call ${callName(call[0])}`, E.NOSYS);
     result = handler(thread, call[1], call[2], call[3], call[4], call[5], call[6]);
   } catch (error) {
     if (!(error instanceof CallError)) throw error;

@@ -85,7 +85,6 @@ export function hasCause(tick: Tick, input: Input, moment: Moment): boolean {
   const isSameDisk = diskError === moment.diskError && isEqual(failpoints, moment.failpoints);
   const isSameSpeed =
     tick.moment.isStorageSlow === moment.isStorageSlow &&
-    tick.moment.hasEarlierFaults === moment.hasEarlierFaults &&
     isEqual(tick.moment.slowSyncs, moment.slowSyncs);
   const isSameDrift = tick.moment.drift === moment.drift;
   return isSameTime && isSameDrift && isSameDisk && isSameSpeed && isEqual(tick.input, input);

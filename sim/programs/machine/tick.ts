@@ -48,8 +48,6 @@ export interface Moment {
   readonly dns: DnsView | null;
   readonly failpoints?: readonly Failpoint[] | undefined;
   readonly slowSyncs?: readonly SlowSync[] | undefined;
-  /** A failpoint stalls no synchronous call; see `earlier_faults` of a scenario. */
-  readonly hasEarlierFaults?: boolean | undefined;
   /** The behaviour `slow_storage` is on, and applies now. */
   readonly isStorageSlow?: true;
   /** How many uncaught errors of this tick the process survives. Default: none. */
@@ -75,7 +73,6 @@ export function momentOf(
     dns: effects.dns?.() ?? null,
     failpoints: hasFailpoints ? effects.failpoints?.() : undefined,
     slowSyncs: effects.slowSyncs?.(),
-    hasEarlierFaults: effects.hasEarlierFaults,
   };
 }
 

@@ -66,8 +66,7 @@ function withClients(world: WorldConfig, config: MaelstromConfig): WorldConfig {
     workload: loadOf(config, count, world.seed),
     history: world.clients?.history ?? new Recorder(),
   };
-  const services = world.hasEarlierFaults ? [] : maelstromServices;
-  return { ...world, clients, services, network: networkOf(world, config) };
+  return { ...world, clients, services: maelstromServices, network: networkOf(world, config) };
 }
 
 /** As in Maelstrom, --latency is between nodes, and clients are next to them. */
@@ -75,11 +74,11 @@ const CLIENT_LATENCY_US = 50;
 const shapes = { constant: 'fixed', uniform: 'uniform', exponential: 'exponential' } as const;
 
 function networkOf(world: WorldConfig, config: MaelstromConfig) {
-  const { network, nodes, clients, hasEarlierFaults } = world;
+  const { network, nodes, clients } = world;
   const shape = shapes[config.latency_dist];
   const medianUs = Math.round(latencyUs(config) * (shape === 'exponential' ? Math.LN2 : 1));
   // The nodes keep their regions, which faults can name. The clients get one more.
-  const stated = hasEarlierFaults ? [] : (network.regions?.slice(0, nodes) ?? []);
+  const stated = network.regions?.slice(0, nodes) ?? [];
   const ofClients = Math.max(0, ...stated) + 1;
   const regions = Array.from({ length: nodes + (clients?.count ?? 0) }, (_, i) =>
     i < nodes ? (stated[i] ?? 0) : ofClients,

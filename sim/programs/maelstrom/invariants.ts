@@ -21,9 +21,6 @@ const source = 'the documentation of Maelstrom';
 const stdioOf = ({ nodes }: WorldView, node: number) =>
   (nodes[node]?.state as NodeState | null | undefined)?.stdio;
 
-const isInexact = ({ options }: WorldView): boolean =>
-  (options as { inexact_maelstrom?: boolean } | null)?.inexact_maelstrom === true;
-
 export function invariantsFor(config: MaelstromConfig): Invariant[] {
   const { workload, availability } = config;
   const { title, isEventual } = workloads[workload];
@@ -89,7 +86,7 @@ class HistoryMonitor implements Monitor {
     const verdict: Verdict =
       workload.isEventual && isEarly
         ? 'faults continued after the time limit, so nodes had no time to recover'
-        : workload.check(history, config, finalUs(config), isInexact(world));
+        : workload.check(history, config, finalUs(config));
     this.whyUndecided = typeof verdict === 'string' ? verdict : null;
     this.judged = this.whyUndecided === null && whyNoSuccess(history, config) === undefined;
     if (!isAnomaly(verdict)) return null;
@@ -103,7 +100,7 @@ class HistoryMonitor implements Monitor {
     });
     if (workload.isEventual) return finding;
     return dated(finding, history, world, (earlier) =>
-      isAnomaly(workload.check(earlier, config, finalUs(config), isInexact(world))),
+      isAnomaly(workload.check(earlier, config, finalUs(config))),
     );
   }
 
@@ -215,10 +212,7 @@ function available(least: number, config: MaelstromConfig): Invariant {
       const ok = history.length - failed.length;
       judged = history.length > 0;
       // A product would be rounded: 0.55 * 100 is more than 55.
-      const isEnough = isInexact(world)
-        ? ok >= least * history.length
-        : ok / history.length >= least;
-      if (!judged || isEnough) return null;
+      if (!judged || ok / history.length >= least) return null;
       const percent = Number((100 * least).toFixed(4));
       const message = `${ok} of ${history.length} requests succeeded; expected ${percent} %`;
       const facts = failed.slice(-MOST_FACTS).map((one) => factOf(one, config));

@@ -9,9 +9,8 @@ import { silentWorld } from './realm.ts';
  */
 export function watchFileCalls(it: Instance, moment: Moment, outputs: Outputs): () => void {
   let atEnd: Disk | null = null;
-  it.onFileCall = (call, path, isAsynchronous) => {
-    const canStall = isAsynchronous === true || moment.hasEarlierFaults !== true;
-    const hit = (outputs.fileCalls ??= new FileCalls(moment.failpoints)).add(call, path, canStall);
+  it.onFileCall = (call, path) => {
+    const hit = (outputs.fileCalls ??= new FileCalls(moment.failpoints)).add(call, path);
     if (hit?.effect !== 'kill' && hit?.effect !== 'crash') return hit;
     atEnd = { ...it.disk };
     it.flush();

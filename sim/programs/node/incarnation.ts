@@ -324,7 +324,7 @@ function fireTimers(realm: Realm, it: Instance, { wall, steady }: Moment): void 
   // The engine counts in microseconds, and rounds.
   const now = steady + 0.002;
   const isLate = it.timers.next < steady - 1;
-  if (isLate && !it.harsh.isOn('timers_by_time')) {
+  if (isLate) {
     for (const timer of it.timers.takeLate(now))
       realm.run(it, EPOCH + wall, steady, () => it.fire(timer));
   }

@@ -16,13 +16,6 @@ export const blindRows = {
     ],
     isGap: true,
   },
-  'message-changed': {
-    message: [
-      'a node changed an object that had been sent in a message, so it may have changed the state',
-      'of another node; to send copies, set `network_assumptions: { shared_messages: false }`',
-    ],
-    isGap: true,
-  },
   'values-not-run': {
     message: ['the predicate ran none of the generated scenarios; call holds() of each'],
     isGap: true,

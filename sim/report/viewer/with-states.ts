@@ -1,8 +1,7 @@
 /** Computes the states that the trace of a large cluster leaves out, by running its seed again. */
-import { loadAsRecorded } from '../../earlier/index.ts';
 import { EndlessError } from '../../engine/index.ts';
 import { catalogue } from '../../load/registry/index.ts';
-import { prepare } from '../../scenario/index.ts';
+import { loadScenario, prepare } from '../../scenario/index.ts';
 import { Digest, frame, FrameType, joinParts, runScenario } from '../../trace/index.ts';
 import { snapshotEvery, stateHash, traceEncoder, type RunObserver } from '../../trace/index.ts';
 import { openStore, type Store } from './model/store.ts';
@@ -18,7 +17,7 @@ export function withStates(store: Store, around = Infinity, mostWork = MOST_WORK
   const { header, footer, count } = store;
   if (header.states !== false || footer === null) return null;
   const { seed, engine, mutants, scenario, nodes } = header;
-  const loaded = loadAsRecorded(scenario, store.stored, catalogue);
+  const loaded = loadScenario(scenario.text, { file: scenario.file, catalogue });
   if (!loaded.ok) return null;
   const prepared = prepare(loaded.scenario, { seed, catalogue });
   const length = Math.ceil(mostWork / nodes.length);

@@ -188,7 +188,6 @@ function checkProtocol(
     ...(shape.length > 0 ? [] : checkOptions(sections, entry)),
     ...(clients > 0 ? [noClients] : []),
     ...checkMutants(sections, entry),
-    ...checkEarlierBugs(sections, entry),
     ...checkInvariants(sections, entry, catalogue),
     ...(sections.initial !== undefined && !entry.initialDurable && !entry.initialAcceptors
       ? [at(['initial'], `${name} does not support initial disk contents`, 'key')]
@@ -221,14 +220,6 @@ function checkMutants(sections: Sections, entry: ProtocolEntry): Located[] {
       'its bug has no effect in a smaller cluster';
     return [at(path, message)];
   });
-}
-
-function checkEarlierBugs({ earlier_bugs: ids = [] }: Sections, entry: ProtocolEntry): Located[] {
-  const corrected = (entry.corrections ?? []).flatMap(({ mutant }) => mutant ?? []);
-  const known = [...entry.mutants.map(({ id }) => id), ...corrected];
-  return ids.flatMap((id, i) =>
-    known.includes(id) ? [] : [at(['earlier_bugs', i], `${entry.name} has no mutant "${id}"`)],
-  );
 }
 
 function checkInvariants(

@@ -1,7 +1,5 @@
 /** Converts a scenario's workload and retry settings to the engine's client configuration. */
 import type { ClientProtocol, ClientsConfig, HistorySink, Plain } from '../../engine/index.ts';
-import { isOfUser, type AnyProtocol } from '../../engine/index.ts';
-import { clientsAreServed } from '../../faults/index.ts';
 import { createWorkload } from '../../history/index.ts';
 import type { ArrivalsConfig, OperationsConfig as Operations } from '../../history/index.ts';
 import type { Scenario } from '../schema/scenario.ts';
@@ -10,7 +8,6 @@ import { inFull, type OperationsConfig, type WorkloadConfig } from '../schema/cl
 /** Null when there are none. */
 export function clientsOf(
   scenario: Scenario,
-  nodes: AnyProtocol,
   client: ClientProtocol,
   history: HistorySink | null,
 ): ClientsConfig | null {
@@ -19,7 +16,7 @@ export function clientsOf(
   const { final_reads: final } = workload;
   return {
     count: workload.clients,
-    protocol: (hasEarlierClient(scenario, nodes) ? client.earlier?.(client) : null) ?? client,
+    protocol: client,
     options: clientOptions(scenario),
     workload: createWorkload({
       clients: workload.clients,
@@ -31,17 +28,6 @@ export function clientsOf(
     }),
     history,
   };
-}
-
-/**
- * Up to 0.13.0, a client that retried no timeout stayed with its node. A user's code may rely on
- * that for the guarantees of a session, so its clients leave only if the test asks for that.
- */
-function hasEarlierClient({ retry, strict, invariants }: Scenario, nodes: AnyProtocol): boolean {
-  if (retry.earlier_client) return true;
-  const stayed = !retry.retry_on.includes('TIMEOUT') || retry.abort_on.includes('TIMEOUT');
-  const isAsked = strict === true || invariants?.includes(clientsAreServed.id);
-  return stayed && (isOfUser(nodes) || nodes.hasOpaqueState === true) && !isAsked;
 }
 
 /** The options of every client: `ClientOptions` in protocols/common/client.ts. */

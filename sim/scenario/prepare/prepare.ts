@@ -94,13 +94,12 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
       options: machine ? { ...machine, ...hostPlansOf(scenario, entry) } : protocolOptions,
       nodes: scenario.cluster_config.nodes,
       ...(entry.hosts === undefined ? {} : { hosts: entry.hosts }),
-      clients: client === null ? null : clientsOf(scenario, protocol, client, history),
+      clients: client === null ? null : clientsOf(scenario, client, history),
       network: networkOf(scenario),
       disk: {
         syncUs: Math.round(scenario.disk.sync_ms * 1000),
         ...(scenario.disk.synced_start && { hasSyncedStart: true }),
-        ...(protocol.hasOpaqueState && !scenario.disk.grouped_writes && { syncsSingly: true }),
-        ...(scenario.disk.mixed_states && { showsMixedStates: true }),
+        ...(protocol.hasOpaqueState && { syncsSingly: true }),
       },
       ...(costMs !== undefined && { messageCostUs: Math.round(costMs * 1000) }),
       ...(plannedFaults(scenario).length > 0 && { randomFaultsUntilUs: randomFaultsEnd(scenario) }),
@@ -114,7 +113,6 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
       ...(scenario.stop_at_warning && { stopsAtWarning: scenario.stop_at_warning }),
       ...(scenario.bounds && { bounds: scenario.bounds }),
       ...(scenario.shows && { shows: showsOf(scenario.shows) }),
-      ...(scenario.earlier_faults && { hasEarlierFaults: true }),
       ...pausableIn(scenario, entry),
       ...(replacesNoMachine(scenario, entry, steps) && { replacesNoMachine: true }),
       ...(programs && { peersOf: (host) => peersOf(host, programs, namesLosses(stated)) }),
@@ -126,15 +124,12 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
         ? createAdversary({
             ...liarsIn(scenario),
             isBeyondTolerance: scenario.beyond_tolerance,
-            ignoresLabels: scenario.network_assumptions.lies_ignore_labels === true,
-            ignoresHeaders: scenario.network_assumptions.lies_ignore_headers === true,
-            signsByFields: scenario.network_assumptions.lies_signed_by_fields === true,
             own: entry.lies ?? null,
           })
         : null,
       initialDurable: initialOf(scenario, entry, protocolOptions),
       careful,
-      ...(isOfUser(protocol) && copyingOf(scenario)),
+      ...(isOfUser(protocol) && { copiesMessages: true }),
     },
     prefix: afterStartup(entry, scriptSteps(steps, scenario.duration)),
     steps,
@@ -154,12 +149,11 @@ interface Code {
 }
 
 /** What the nodes and the clients of the scenario run. */
-export function codeOf(scenario: Scenario, entry: ProtocolEntry, catalogue: Catalogue): Code {
-  const bugs = [...new Set([...(scenario.earlier_bugs ?? []), ...scenario.mutants])];
-  const protocol = entry.create(bugs);
+function codeOf(scenario: Scenario, entry: ProtocolEntry, catalogue: Catalogue): Code {
+  const protocol = entry.create(scenario.mutants);
   const protocolOptions = entry.options(scenario.options, factsOf(scenario), scenario.mutants);
   const client =
-    entry.client?.(protocolOptions, bugs) ?? protocol.client ?? catalogue.defaultClient;
+    entry.client?.(protocolOptions, scenario.mutants) ?? protocol.client ?? catalogue.defaultClient;
   return { protocol, protocolOptions, client };
 }
 
@@ -262,14 +256,6 @@ function invariantsOf(
   const skipped = [...(scenario.skip ?? []), ...leftOut.map(({ id }) => id)];
   const off = unlistedIds(scenario, entry, catalogue);
   return { invariants, skipped, unlisted: known.filter(({ id }) => off.includes(id)) };
-}
-
-/** Copies would fail a right protocol that compares objects with `===`, so a test asks for them. */
-function copyingOf({ network_assumptions, strict }: Scenario): Pick<WorldConfig, 'copiesMessages'> {
-  const { shared_messages: isShared } = network_assumptions;
-  if (isShared === true) return {};
-  const isAsked = isShared === false || strict === true;
-  return { copiesMessages: isAsked ? 'always' : 'if-changed' };
 }
 
 /** The faults that the steps of a valid schedule inject. */

@@ -104,8 +104,7 @@ export function searchedModelOf(scenario: Scenario): FaultModel | null {
 function clusterOf(scenario: Scenario): Cluster {
   const { programs, cluster_config: cluster, workload } = scenario;
   const volatile = volatileIn(programs ?? {}, scenario.adapter_workload);
-  const clients = scenario.earlier_faults === true ? 0 : workload?.clients;
-  return { programs, nodes: cluster.nodes, versions: 2, volatile, clients };
+  return { programs, nodes: cluster.nodes, versions: 2, volatile, clients: workload?.clients };
 }
 
 type WithEntry = { readonly scenario: Scenario } & (
@@ -114,11 +113,7 @@ type WithEntry = { readonly scenario: Scenario } & (
 );
 
 /** The faults of a single run of a scenario whose `faults` is a fault model. */
-export function drawnTimeline(
-  of: WithEntry,
-  seed: string,
-  { hasClusterForms = true } = {},
-): TimedFault[] {
+export function drawnTimeline(of: WithEntry, seed: string): TimedFault[] {
   const { scenario } = of;
   const model = scenario.drawsFaults ? faultModelOf(scenario) : null;
   if (model === null) return [];
@@ -130,13 +125,12 @@ export function drawnTimeline(
   // A run that was lengthened has the same faults.
   const { duration } = scenario.usual_run ?? scenario;
   const withinUs = (scenario.workload?.final_reads?.from ?? duration) * FAULTY_SHARE;
-  const topology = hasClusterForms ? topologyOf(scenario) : undefined;
+  const topology = topologyOf(scenario);
   return drawTimeline(model, nodesOf(clusterOf(scenario)), withinUs, draw, topology, limitsIn(of));
 }
 
 function limitsIn(of: WithEntry): DrawLimits {
   const { scenario } = of;
-  if (scenario.earlier_faults === true) return { hasEarlierFaults: true };
   const entry = 'entry' in of ? of.entry : of.catalogue.protocols.get(scenario.protocol);
   if (entry === undefined || scenario.programs !== undefined) return {};
   const options = entry.options(scenario.options, factsOf(scenario), scenario.mutants);

@@ -65,37 +65,9 @@ export const networkAssumptions = z
           'a search makes them.',
       ),
     shared_messages: z
-      .boolean()
+      .literal(false)
       .optional()
-      .describe(
-        'false: the nodes of your protocol get copies of messages, requests and options. true: ' +
-          "they get the sender's own objects, as up to version 0.13.0. Default: false with " +
-          '`strict: 0.14.0`; otherwise only what has changed in flight is a copy.',
-      ),
-    lies_ignore_headers: z
-      .boolean()
-      .optional()
-      .describe(
-        'true: lies to a class take a header for one value, and renew a signature only if the ' +
-          'record around it changes, as up to version 0.12.0. If it is left out, Schism sets it ' +
-          'for a stored run of such a version, and for a run that meets `expect` or `shows` only ' +
-          'with it. `lies_ignore_labels: true` implies it.',
-      ),
-    lies_ignore_labels: z
-      .boolean()
-      .optional()
-      .describe(
-        "true: lies treat a class's own labels for its nodes, such as numbers, as any other " +
-          'value, as up to version 0.11.0. If it is left out, Schism sets it for a regression ' +
-          'file of such a version, and for a run that meets `expect` or `shows` only with it.',
-      ),
-    lies_signed_by_fields: z
-      .boolean()
-      .optional()
-      .describe(
-        'true: a lie is signed over the record that holds its signature, whatever its receiver ' +
-          'verifies. Schism sets it for a trace of version 0.6.0 or earlier.',
-      ),
+      .describe('It states the default: the nodes of your protocol get copies of all messages.'),
     shape: latencyShape.default('uniform'),
     spread: z
       .number()
@@ -144,21 +116,6 @@ export const diskConfig = z
       .describe(
         'Whether all that programs have written is synced once they are ready. Default: in most ' +
           'runs of a search, and in no other run.',
-      ),
-    grouped_writes: z
-      .boolean()
-      .optional()
-      .describe(
-        'true: one sync covers several synchronous writes of a class, and invariants do not wait ' +
-          'for it. Schism sets it for a trace or a regression file of version 0.9.0 or earlier.',
-      ),
-    mixed_states: z
-      .boolean()
-      .optional()
-      .describe(
-        'true: while a write of your Raft is open, its invariants go by the voters and the ' +
-          'snapshot that it has after the step. Schism sets it to replay a trace of version ' +
-          '0.13.0 or earlier.',
       ),
   })
   .describe('The disks of all nodes.');

@@ -113,22 +113,8 @@ export const EVERY_VISIT = 2_000_000_000;
 /** Among the sites of a host, it makes each pause stop all threads, which only shifts timing. */
 export const ALL_THREADS = 4_000_000_000;
 
-/** Each makes a machine behave as in an earlier release, so that a stored run keeps its events. */
-const earlierBehaviours = [
-  'host_details',
-  'minimal_proc',
-  'timers_by_time',
-  'early_deadlines',
-  'still_clocks',
-  'uncounted_429',
-  'ignored_nulls',
-  'inexact_maelstrom',
-] as const;
-
-export type EarlierBehaviour = (typeof earlierBehaviours)[number];
-
 /** No run draws these, and no shrink turns them off. */
-export const fixedSettings = [...earlierBehaviours, 'staggered_starts'] as const;
+export const fixedSettings = ['host_details', 'staggered_starts'] as const;
 
 const setting = z.union(
   [
@@ -176,60 +162,7 @@ const mapping = z.strictObject({
   host_details: z
     .boolean()
     .optional()
-    .describe(
-      'true: executables see sizes, times and inode numbers that change when the host installs ' +
-        "something, and programs get the host's Math. " +
-        'Schism sets it to replay a trace of version 0.5.0 or earlier.',
-    ),
-  minimal_proc: z
-    .boolean()
-    .optional()
-    .describe(
-      'true: an executable sees only itself in /proc, and has no System V semaphores. ' +
-        'Schism sets it to replay a trace of version 0.7.0 or earlier.',
-    ),
-  early_deadlines: z
-    .boolean()
-    .optional()
-    .describe(
-      'true: the Redis stand-in acts at a deadline, and not after it as Redis does. ' +
-        'Schism sets it for a trace or a regression file of version 0.8.0 or earlier.',
-    ),
-  still_clocks: z
-    .boolean()
-    .optional()
-    .describe(
-      'true: no time passes between two readings of performance.now or process.hrtime. ' +
-        'Schism sets it for a trace or a regression file of version 0.9.0 or earlier.',
-    ),
-  uncounted_429: z
-    .boolean()
-    .optional()
-    .describe(
-      "true: a test's client does not count the 429 of error-reply as a failed request. " +
-        'Schism sets it to replay a trace of version 0.9.0.',
-    ),
-  ignored_nulls: z
-    .boolean()
-    .optional()
-    .describe(
-      'true: a 404 fits every counter and set, and a transfer that answers false counts ' +
-        'as done. Schism sets it to replay a run of version 0.13.0 or earlier.',
-    ),
-  inexact_maelstrom: z
-    .boolean()
-    .optional()
-    .describe(
-      "true: Maelstrom's checks of echo, cas and availability have their earlier errors. " +
-        'Schism sets it to replay a run of version 0.13.0 or earlier.',
-    ),
-  timers_by_time: z
-    .boolean()
-    .optional()
-    .describe(
-      "true: the late timers of a program fire by their times, and not in Node's order. " +
-        'Schism sets it for a trace or a regression file of version 0.7.0 or earlier.',
-    ),
+    .describe("true: programs get the host's Math, whose last digit may differ between hosts."),
 });
 
 export const machineNames = ['harsh', 'linux', 'mild'] as const;
@@ -255,13 +188,6 @@ export type MachinePlan = Readonly<Record<MachineBehaviour, z.output<typeof sett
   readonly staggered_starts?: boolean;
   readonly spares_servers?: boolean;
   readonly host_details?: boolean;
-  readonly minimal_proc?: boolean;
-  readonly timers_by_time?: boolean;
-  readonly early_deadlines?: boolean;
-  readonly still_clocks?: boolean;
-  readonly uncounted_429?: boolean;
-  readonly ignored_nulls?: boolean;
-  readonly inexact_maelstrom?: boolean;
 };
 
 /** What the contracts allow and `machine: linux` leaves out. A run logs each occurrence. */

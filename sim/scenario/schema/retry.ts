@@ -53,13 +53,6 @@ export const retryConfig = z
         'A client leaves a node that does not answer, and avoids it for this many milliseconds. ' +
           'Default: it avoids no node, unless `advise` chose the protocol.',
       ),
-    earlier_client: z
-      .literal(true)
-      .optional()
-      .describe(
-        'Clients choose their nodes as in version 0.13.0, so they may never find the leader. ' +
-          'Schism sets it for a stored run of that version, and for a schedule that needs it.',
-      ),
     idempotency: z
       .strictObject({
         required: z

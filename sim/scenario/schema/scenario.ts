@@ -212,20 +212,6 @@ export const scenarioSchema = z
       .array(z.string())
       .default([])
       .describe('Deliberate bugs to enable in the protocol; see `schism list mutants`.'),
-    earlier_bugs: z
-      .array(z.string())
-      .optional()
-      .describe(
-        'Mutants that are bugs of an earlier release. Unlike `mutants`, they set no option and ' +
-          'turn off no invariant. Schism sets this to replay a trace of such a release.',
-      ),
-    earlier_faults: z
-      .literal(true)
-      .optional()
-      .describe(
-        'Faults are drawn, act and end as in version 0.13.0, and signatures round numbers to ' +
-          'thousandths. Schism sets it for a trace or a regression file up to that version.',
-      ),
     invariants: z
       .array(z.string())
       .min(1)
@@ -297,6 +283,8 @@ export type Scenario = z.output<typeof scenarioSchema> & {
   readonly drawsFaults?: true;
   /** Its `shows` is a question, for which a search finds a witness. */
   readonly seeksShows?: true;
+  /** The retired keys that it has stated, each with the first release that ignores it. */
+  readonly retired?: readonly { readonly key: string; readonly since: string }[];
 };
 /** A scenario as written. */
 export type ScenarioInput = z.input<typeof scenarioSchema>;

@@ -4,7 +4,7 @@
  * `untried.ts`.
  */
 import {
-  asReceived,
+  acrossBorder,
   eventIdentity,
   EventKind,
   type AnyMessage,
@@ -308,15 +308,15 @@ export class Attackers implements Opponents {
     const self = this.nameOf(attacker);
     const accepts = (signature: Signature, content: Plain): boolean =>
       signature.signer === self || world.isSigned(signature, content);
-    const received = asReceived(world.config, message as unknown as AnyMessage);
+    const received = acrossBorder(world.config, message as unknown as AnyMessage);
     const trial = new Trial({ ...receiver, accepts }, self, received);
     return trial.hasThrown || trial.sent.length > 0 || trial.isNoted ? trial.sent : null;
   }
 
   /** A message as the attackers read it. `sendLie` gives it its own layout back. */
   private formOf(payload: unknown): Part {
-    const { readsHeaders } = adversaryOf(this.driver.world);
-    return readsHeaders ? flattened(payload as Part) : (payload as Part);
+    const { liesToClass } = adversaryOf(this.driver.world);
+    return liesToClass ? flattened(payload as Part) : (payload as Part);
   }
 
   private leads(node: number): boolean {

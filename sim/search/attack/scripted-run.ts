@@ -29,7 +29,7 @@ const LIES = {
 /** A world that continues another run has its history already. */
 export function mayBeScripted({ scope }: SearchContext, { world, hasLyingClass }: Driver): boolean {
   const isNew = world.eventIndex < 0;
-  return hasLyingClass && isNew && scope.lies > 0 && world.adversary?.readsHeaders === true;
+  return hasLyingClass && isNew && scope.lies > 0;
 }
 
 /** Null, with the world unchanged, if it has drawn borrowed lies and there is nothing to borrow. */

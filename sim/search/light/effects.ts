@@ -4,7 +4,7 @@
  * repeat the plan of a protocol that draws or reads its clock.
  */
 import { acrossBorder, clone, Disk, EventKind, mix, pick } from '../../engine/index.ts';
-import { asReplied, sentCopiesFor, signAs, valueOf, type SentCopies } from '../../engine/index.ts';
+import { sentCopiesFor, signAs, valueOf, type SentCopies } from '../../engine/index.ts';
 import type { AnyMessage, Clock, Draws, Effects, Network, Packet } from '../../engine/index.ts';
 import type { NodeRuntime, Plain, Signature, Write, WriteToken } from '../../engine/index.ts';
 import type { Outgoing, RequestId, Response } from '../../engine/index.ts';
@@ -193,7 +193,7 @@ export class LightEffects implements Effects<AnyMessage, string> {
   respond({ client, sequence }: RequestId, given: Response): void {
     const to = this.world.origin.world.actorIndex.get(client);
     if (to === undefined || this.isLiar) return;
-    const response = asReplied(this.world.origin.world.config, given);
+    const response = acrossBorder(this.world.origin.world.config, given);
     const outgoing = { kind: EventKind.response, to, payload: { sequence, response } };
     if (this.node.waitsForDisk) this.disk?.hold(outgoing);
     else this.transmit(outgoing);

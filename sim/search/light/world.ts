@@ -4,7 +4,6 @@
  */
 import {
   acrossBorder,
-  asReceived,
   Disk,
   dueAt,
   EventKind,
@@ -325,7 +324,12 @@ export class LightWorld implements WorldView {
       const handler = protocol.onMessage[step.message.type];
       if (handler === undefined) throw new Error(`no handler for ${step.message.type}`);
       this.sender = step.from;
-      handler(state, this.nodeIds[step.from] as string, asReceived(config, step.message), effects);
+      handler(
+        state,
+        this.nodeIds[step.from] as string,
+        acrossBorder(config, step.message),
+        effects,
+      );
     } else if (step.kind === 'timer') {
       const handler = protocol.onTimer[step.name];
       if (handler === undefined) throw new Error(`no handler for the timer ${step.name}`);

@@ -113,6 +113,6 @@ function placesIn(world: World, model: FaultModel, isEarly: (atUs: number) => bo
 }
 
 /** An end before a read leaves the same files as one before the next change. */
-function suits(effect: Effect, { call, canStall }: FileCall): boolean {
-  return effect === 'stall' ? canStall : effect === 'fail' || call !== 'read';
+function suits(effect: Effect, { call }: FileCall): boolean {
+  return effect === 'stall' || effect === 'fail' || call !== 'read';
 }

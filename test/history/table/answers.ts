@@ -19,7 +19,7 @@ const enqueue = (value: number): Call => call({ type: 'enqueue', key: 'x', value
 const dequeue = (output: number): Call => call({ type: 'dequeue', key: 'x' }, output);
 const lock = (type: string, output: unknown): Call => call({ type, key: 'x' }, output);
 
-export const LOST_COUNTER = [count(3), read(3), read(NOT_FOUND)];
+const LOST_COUNTER = [count(3), read(3), read(NOT_FOUND)];
 
 /** The second cell is that of `schism check`, if it differs. */
 export const ANSWERS: [what: string, history: Call[], ofPrograms: Cell, ofFile?: Cell][] = [

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { slow } from '../../helpers/slow.ts';
-import { ANSWERS, count, LOST_COUNTER, read } from './answers.ts';
+import { ANSWERS, count, read } from './answers.ts';
 import {
   checkFile,
   entryPoints,
@@ -141,11 +141,6 @@ slow.each(ANSWERS)('%s', async (_what, history, ofPrograms, ofFile = ofPrograms)
 slow('a call that returns nothing is no violation, but is a gap if that matters', async () => {
   expect(await runPrograms([count(3), read(3), read(undefined)], 'linearizable')).toBe('gap');
   expect(await runPrograms([read(undefined), count(3), read(3)], 'linearizable')).toBe('holds');
-});
-
-slow('with the machine of an earlier release, null fits every counter', async () => {
-  const machine = { ignored_nulls: true };
-  expect(await runPrograms(LOST_COUNTER, 'linearizable', { machine })).toBe('holds');
 });
 
 slow.each([

@@ -58,20 +58,6 @@ describe.skipIf(isSkipped('system calls', missingC))('system calls', () => {
     expect((await make(name)).lines).toEqual(['one() = ENOSYS']);
   });
 
-  test.each(['ioprio_get', 'semget', 'semop', 'semtimedop', 'semctl'])(
-    'with minimal_proc, %s is refused and its arguments are not hashed, as in Schism 0.7.0',
-    async (name) => {
-      const makeWith = (value: string) =>
-        runAlone(program, {
-          args: ['one', String(callNumber(name)), value],
-          harsh: { minimal_proc: true },
-        });
-      const first = await makeWith('1');
-      expect(first.lines).toEqual(['one() = ENOSYS']);
-      expect((await makeWith('2')).hash).toBe(first.hash);
-    },
-  );
-
   test.each([
     ['inotify_init1', [], 'the system call inotify_init1', 'ENOSYS'],
     ['fcntl', [1, 1024], 'command 1024 of the system call fcntl', 'EINVAL'],

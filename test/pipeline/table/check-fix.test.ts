@@ -2,9 +2,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
-import { assert, expect } from 'vitest';
-import { readTrace, writeTrace } from '../../../sim/trace/index.ts';
-import { cli, cliProcess, temporaryFolder } from '../../cli/harness.ts';
+import { expect } from 'vitest';
+import { cliProcess, temporaryFolder } from '../../cli/harness.ts';
 import { slow } from '../../helpers/slow.ts';
 import { columns, resultOf, type EntryName, type Options } from './entry-points.ts';
 import { inFolder, lastJson, schism } from './results.ts';
@@ -131,28 +130,5 @@ slow.each(CELLS)('%s: %s', async (name, title) => {
       answers.push(await answerTo(trace, kind));
     }
     expect(answers).toEqual(['1 still-fails', '1 different', '0 not-found']);
-  });
-});
-
-slow('a pass warns that a shrunk trace of 0.12.0 does not name its test', async () => {
-  const { kind, file, source, bug }: Row = ROWS['a stall of a class'];
-  const written = writeSubject(join(root, 'earlier'), kind, bug);
-  const scenario = written.scenario && { scenario: { ...written.scenario, protocol: `./${file}` } };
-  await resultOf('holds()', { ...written, ...scenario }, {});
-  await inFolder(written.folder, async () => {
-    const [saved = ''] = globSync('**/*.msgpack', { cwd: join(root, 'earlier'), absolute: true });
-    const { trace } = readTrace(readFileSync(saved));
-    assert(trace?.footer);
-    const { search: _, ...footer } = trace.footer;
-    const header = { ...trace.header, engine: '0.12.0' };
-    writeFileSync('earlier.msgpack', writeTrace({ ...trace, header, footer }));
-    writeFileSync(file, source('right'));
-    const warnings: boolean[] = [];
-    for (const path of ['earlier.msgpack', saved]) {
-      const { code, err } = await cli(['replay', path, '--lenient']);
-      expect(code, err).toBe(0);
-      warnings.push(err.includes('may have fewer nodes'));
-    }
-    expect(warnings).toEqual([true, false]);
   });
 });

@@ -108,9 +108,3 @@ slow('a deadline holds if it is checked after the sync, and not if before', asyn
   expect(await violationOf('sync(); if (now() < until - 100) send();')).toBeNull();
   expect(await violationOf('if (now() < until - 100) { sync(); send(); }')).toContain('in time');
 });
-
-slow('with earlier_faults, the call takes no time', async () => {
-  const code = `sync(); socket.send(String(now()), 7000, 'two');`;
-  expect(await saidBy(code, [SLOW], { earlier_faults: true })).toEqual(['two: 1500 at 2510']);
-  expect(await saidBy(code, [STALL], { earlier_faults: true })).toEqual(['two: 1500 at 1510']);
-});

@@ -104,23 +104,7 @@ export const expecting = (...ids: string[]): Example =>
 export const historyAndHolds = asserting(brokenRuns, (one) => [one.history, one.holds()]);
 
 /** n1 sends its list, and then adds to it. */
-export function changingMessage(more: object = {}): Example {
-  const source = `export const protocol = {
-    name: 'own', durable: [], onTimer: {}, onMessage: { List() {} }, onRequest() {},
-    start(_durable, _options, effects) {
-      const list = [];
-      effects.send('n2', { type: 'List', list });
-      list.push(1);
-      return { list };
-    },
-    observe: () => ({ log: null }),
-  };
-  export const invariants = { short: (nodes) => nodes.every(({ list }) => list.length < 2) };`;
-  return run({ ...RAFT, protocol: './own.mjs', ...more }, { 'own.mjs': source });
-}
-
 export const ofBlindChecks: Examples = {
-  'message-changed': changingMessage(),
   'history-cut-short': asserting(brokenRuns, (one) => one.history),
   'holds-always-false': asserting(brokenRuns, (one) => one.holds()),
   'values-not-run': asserting(

@@ -1,5 +1,4 @@
 /** For each key, a value that changes a run wherever the key has an effect. */
-import type { ByzantineAdversary } from '../../../sim/faults/byzantine/state.ts';
 import type { Subject } from '../../../sim/load/run/index.ts';
 import { usualRunOf } from '../../../sim/pipeline/ending/usual-run.ts';
 import type { Failure } from '../../../sim/pipeline/failure.ts';
@@ -45,17 +44,6 @@ export function probesFor(kind: KindOfNodes): Readonly<Record<ScenarioKey, Probe
     protocol: { value: 'multi-paxos' },
     options: { value: kind === 'built-in' || kind === 'compiled' ? options[kind] : { extra: 7 } },
     state_machine: { value: './machine.mjs', given: withWorkload },
-    earlier_faults: {
-      value: true,
-      given: { faults: [...crash.faults, { ...crash.faults[0], at: '120ms' }] },
-    },
-    earlier_bugs:
-      kind === 'class'
-        ? {
-            value: ['submit-hides-overflow'],
-            given: { options: { overflows: true }, workload: { clients: 1 } },
-          }
-        : { value: [kind === 'built-in' ? 'fixed-timeout' : 'late'] },
     mutants: { value: [kind === 'built-in' ? 'fixed-timeout' : 'late'] },
     initial: { value: { n1: [1, 2] } },
     problem_type: { value: 'transaction', given: { cluster_config: { failure_tolerance: 1 } } },
@@ -100,40 +88,13 @@ export function probesFor(kind: KindOfNodes): Readonly<Record<ScenarioKey, Probe
       value: true,
       given: { duration: '2s', beyond_tolerance: true, cluster_config: { failure_tolerance: 1 } },
     },
+    // It states the default, so it only has to be accepted.
     'network_assumptions.shared_messages': {
-      value: true,
-      ...(kind === 'module' && { read: (subject) => worldOf(subject).copiesMessages }),
-    },
-    'network_assumptions.lies_ignore_headers': {
-      value: true,
-      ...(kind === 'class' && {
-        given: { beyond_tolerance: true, network_assumptions: { byzantine: ['n1'] } },
-        read: (subject) => (worldOf(subject).adversary as ByzantineAdversary).config.ignoresHeaders,
-      }),
-    },
-    'network_assumptions.lies_ignore_labels': {
-      value: true,
-      ...(kind === 'class' && {
-        given: { beyond_tolerance: true, network_assumptions: { byzantine: ['n1'] } },
-        read: (subject) => worldOf(subject).adversary?.learnsLabels,
-      }),
-    },
-    'network_assumptions.lies_signed_by_fields': {
-      value: true,
-      ...(kind === 'class' && {
-        given: { beyond_tolerance: true, network_assumptions: { byzantine: ['n1'] } },
-        read: (subject) => worldOf(subject).adversary?.signsByFields,
-      }),
+      value: false,
+      ...(kind === 'module' && { read: ({ scenario }) => scenario.network_assumptions }),
     },
     'disk.sync_ms': { value: 7 },
     'disk.synced_start': { value: true, given: { ...crash, ...withClient } },
-    'disk.grouped_writes': { value: true },
-    'disk.mixed_states': {
-      value: true,
-      ...((kind === 'class' || kind === 'module') && {
-        read: (subject) => worldOf(subject).disk.showsMixedStates,
-      }),
-    },
 
     workload: { value: { clients: 4 } },
     adapter_workload: { value: { kind: 'set', adapter: './adapter.mjs' } },

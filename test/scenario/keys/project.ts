@@ -53,8 +53,7 @@ export const files = {
       initialDurable: ({ term }) => ({ value: term }),
     };`,
   'class.mjs': `
-    export const defaultOptions = { extra: 0, overflows: false };
-    const recurse = () => recurse();
+    export const defaultOptions = { extra: 0 };
     export const invariants = { fine: () => true };
     export default (host) => {
       setTimeout(() => {
@@ -62,7 +61,7 @@ export const files = {
       }, 50 + host.options.extra);
       return {
         receive: () => [1, 2, 3].forEach((value) => host.disk.writeSync(value)),
-        submit: () => (host.options.overflows ? recurse() : null),
+        submit: () => null,
         observe: () => ({ fine: true }),
       };
     };`,

@@ -1,7 +1,6 @@
 /** The law of traces, for failures: each is saved, and every command can use its trace. */
 import { writeFileSync } from 'node:fs';
 import { assert, expect, test } from 'vitest';
-import { storedTrace } from '../../../sim/earlier/index.ts';
 import { catalogue } from '../../../sim/load/registry/index.ts';
 import { openAsWritten } from '../../../sim/load/run/index.ts';
 import { failureOf, minimize, recordFailure, searchOf } from '../../../sim/pipeline/index.ts';
@@ -30,7 +29,6 @@ async function expectUsableAsPlayed(run: ShrunkFailure, path: string): Promise<v
   const { header, start, events, footer } = kept.trace;
   if (header.protocol === 'programs') return;
   const whole = {
-    stored: storedTrace(kept.trace),
     before: [],
     after: [...events],
     end: footer ?? undefined,

@@ -1,7 +1,6 @@
 /** The law of traces, for generated scenarios: every trace gives its own run, and no other. */
 import * as fc from 'fast-check';
 import { assert, expect, test } from 'vitest';
-import { storedTrace } from '../../../sim/earlier/index.ts';
 import { faultKinds } from '../../../sim/faults/index.ts';
 import { subject, type Subject } from '../../../sim/load/run/index.ts';
 import { recordWholeRun } from '../../../sim/pipeline/index.ts';
@@ -31,13 +30,11 @@ function checkLaws(scenario: Subject, seed: string, pick: number): Trace {
   expect(lenient.world.violation?.invariant, scenario.text).toBe(violation?.invariant);
 
   const step = events.length - 1;
-  const stored = storedTrace(trace);
   const request = {
     type: 'probe',
     run: ++probes,
     shown: [],
     header,
-    stored,
     start,
     events,
     step,
@@ -46,7 +43,7 @@ function checkLaws(scenario: Subject, seed: string, pick: number): Trace {
   const half = events.length >> 1;
   const parts = { before: events.slice(0, half), after: events.slice(half) };
   const fork = answer(
-    { type: 'fork', header, stored, start, ...parts, edits: [], onward: 'follow' },
+    { type: 'fork', header, start, ...parts, edits: [], onward: 'follow' },
     header.engine,
   );
   if (scenario.scenario.after_schedule === 'stop' && scenario.scenario.schedule.length > 0)

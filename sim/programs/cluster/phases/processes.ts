@@ -103,8 +103,6 @@ export function begin(
     ...(isStandIn && { isStandIn }),
   };
   if (vary !== undefined) settings.env = { ...settings.env, ...drawn(vary, runSeed) };
-  if (program.isStandIn && plan.early_deadlines === true)
-    settings.env = { ...settings.env, EARLY_DEADLINES: '1' };
   const options = { ...machine, ...settings, incarnation, isPiped: pipe !== undefined };
   const ids = pid === undefined ? {} : { pid: pid + PIDS_PER_RESTART * (incarnation % 200) };
   const run = program.checksItself && runSeed !== TRIAL_SEED && { runSeed };

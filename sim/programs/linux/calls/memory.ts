@@ -96,15 +96,10 @@ export function mapShared({ kernel, process }: Thread, wanted: Mapping, request:
 }
 
 /** The padding of an index lies past the end of the real file, where an access raises SIGBUS. */
-function mapPadding(
-  { kernel, process }: Thread,
-  path: string,
-  from: number,
-  request: Request,
-): void {
+function mapPadding({ process }: Thread, path: string, from: number, request: Request): void {
   const [, length, protection, , offset] = request;
   const start = Math.max(roundUp(hostBytes(path).size, PAGE) - offset, 0);
-  const end = Math.min(paddedBytes(kernel, path).size - offset, length);
+  const end = Math.min(paddedBytes(path).size - offset, length);
   if (start < end)
     mapZeros(process, [from + start, end - start, protection, MAP.PRIVATE | MAP.FIXED, 0]);
 }

@@ -170,7 +170,7 @@ function list(thread: Thread, descriptor: number, to: number, size: number): num
         : childOf(kernel.disk, file.number, name);
     file.position++;
     if (inode === null) continue;
-    entry.set(words(serialOf(kernel, inode), file.position));
+    entry.set(words(serialOf(inode), file.position));
     entry.writeUInt16LE(entry.length, ENTRY.length);
     const { kind } = procEntry(thread, `${file.path}/${name}`) ?? inode;
     entry[ENTRY.type] = ENTRY_TYPES[kind];

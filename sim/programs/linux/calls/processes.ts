@@ -7,7 +7,6 @@ import { interpreterLine, readElf } from '../elf.ts';
 import { noteCaughtCrash } from '../ending.ts';
 import { fail, notModelled, refuse, refuseFlags } from '../errors.ts';
 import { collectStores, unmapFiles } from '../files/mappings.ts';
-import { hasMinimalProc } from '../files/minimal-proc.ts';
 import { closeDescriptor, MOST_DESCRIPTORS, RLIMIT_NOFILE } from '../files/open-file.ts';
 import { bytesOf, find } from '../files/tree.ts';
 import { finish, give, NO_RESULT, setRegisters, threadsOf, wait, WAITS } from '../kernel.ts';
@@ -200,7 +199,7 @@ export function execute(thread: Thread, call: Invocation, path = call.name, dept
     copies: [],
   });
   Object.assign(thread, { id: process.pid, caught: null, signalStack: NO_STACK, clearOnExit: 0 });
-  if (!hasMinimalProc(kernel)) setName(thread, basename(call.name));
+  setName(thread, basename(call.name));
   load(thread, program, linker, call);
   return NO_RESULT;
 }
@@ -241,7 +240,7 @@ function clone(thread: Thread, flags: number, stack: number): Result {
   const id = ++kernel.lastId;
   const process = has(CLONE.THREAD) ? thread.process : forkProcess(thread, id, borrows);
   const child = addThread(kernel, process, id, thread.blocked);
-  if (!hasMinimalProc(kernel)) setName(child, thread.name);
+  setName(child, thread.name);
   process.memory.write(child.registers, registers);
   setRegisters(child, {
     rax: 0,

@@ -3,7 +3,6 @@ import { E, ints, SECOND, SIG, wordAt, words } from '../abi.ts';
 import { uptimeOf } from '../choices.ts';
 import { fail, refuse } from '../errors.ts';
 import { MEMORY_KB } from '../files/made-up.ts';
-import { hasMinimalProc, minimalName } from '../files/minimal-proc.ts';
 import { expectFlags } from '../files/open-file.ts';
 import { give, PROCESSORS, randomBytes, type Calls, type Thread } from '../kernel.ts';
 import { decodeText, encodeText } from '../text.ts';
@@ -153,10 +152,8 @@ export const systemCalls = {
       case PR.SET_NAME:
         setName(thread, process.memory.readString(value));
         return 0;
-      case PR.GET_NAME: {
-        const name = hasMinimalProc(thread.kernel) ? minimalName(thread) : thread.name;
-        return give(thread, value, Buffer.concat([encodeText(name)], NAME_SIZE));
-      }
+      case PR.GET_NAME:
+        return give(thread, value, Buffer.concat([encodeText(thread.name)], NAME_SIZE));
       case PR.CAPBSET_READ:
         return value >>> 0 > LAST_CAPABILITY ? E.INVAL : 1;
       // Linux can be built without huge pages and without names for mappings.

@@ -4,7 +4,6 @@
  */
 import { roundUp } from '../abi.ts';
 import type { Bytes } from '../elf.ts';
-import type { Kernel } from '../kernel.ts';
 import { hostBytes } from './host.ts';
 
 const MEBIBYTE = 1024 * 1024;
@@ -18,21 +17,16 @@ const INDEXES = [
 
 const indexAt = (path: string) => INDEXES.find(({ ending }) => path.endsWith(ending));
 
-/** True in the replay of a trace that depends on sizes, times and inode numbers of its host. */
-export function seesHostDetails({ options }: Kernel): boolean {
-  return options.harsh?.host_details !== undefined;
-}
-
 /** Installers write these again, often with the same content, so their times mean nothing. */
 export function isRewritten(path: string): boolean {
   return path.startsWith('/etc/') || indexAt(path) !== undefined;
 }
 
 /** A host file as the node reads it. */
-export function paddedBytes(kernel: Kernel, path: string): Bytes {
+export function paddedBytes(path: string): Bytes {
   const real = hostBytes(path);
   const index = indexAt(path);
-  if (index === undefined || seesHostDetails(kernel)) return real;
+  if (index === undefined) return real;
   const size = roundUp(real.size, index.size);
   return {
     size,

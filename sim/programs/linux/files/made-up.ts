@@ -8,7 +8,6 @@ import { NAME_SERVER } from '../net/dns.ts';
 import { networkOf } from '../net/network.ts';
 import { EPOCH } from '../stepper.ts';
 import { encodeText } from '../text.ts';
-import { hasMinimalProc } from './minimal-proc.ts';
 import { BaseFile } from './open-file.ts';
 import { procEntry } from './proc.ts';
 import { HOME } from './tree.ts';
@@ -78,17 +77,16 @@ const describeCore = (_: unknown, i: number) =>
 /** Node counts its processors here. The start time of a process counts from `btime`. */
 function describeMachine({ kernel }: Thread): string {
   const times = ['', ...Array(PROCESSORS).keys()].map((core) => `cpu${core}${' 0'.repeat(10)}\n`);
-  if (hasMinimalProc(kernel)) return times.join('');
   const boot = EPOCH + Math.floor(kernel.wallOffset / SECOND) - kernel.clockShift;
   return `${times.join('')}btime ${boot}\n`;
 }
 
 /** psutil prints a warning if one of the details is missing. */
-function describeMemory({ kernel }: Thread): string {
+function describeMemory(): string {
   const half = MEMORY_KB / 2;
   const totals = { MemTotal: MEMORY_KB, MemFree: half, MemAvailable: half };
   const details = { Buffers: 0, Cached: 0, Active: half, Inactive: 0, Shmem: 0 };
-  return Object.entries(hasMinimalProc(kernel) ? totals : { ...totals, ...details })
+  return Object.entries({ ...totals, ...details })
     .map(([name, kilobytes]) => `${name}: ${kilobytes} kB\n`)
     .join('');
 }

@@ -1,6 +1,5 @@
 /** The folders of processes in /proc. They are not on the disk: each look-up makes them anew. */
 import type { OpenFile, Thread } from '../kernel.ts';
-import { hasMinimalProc, isInMinimalProc, minimalText } from './minimal-proc.ts';
 import { processFiles, threadIdsOf, type Subject } from './process-files.ts';
 import { PROC_FOLDER } from './tree.ts';
 
@@ -22,9 +21,7 @@ function entryOf(
   [name, next, ...rest]: readonly string[],
   isTask: boolean,
 ): ProcEntry | null {
-  const { reader, process } = subject;
-  const isMinimal = hasMinimalProc(reader.kernel);
-  if (isMinimal && !isInMinimalProc(subject, name)) return null;
+  const { process } = subject;
   if (name === undefined)
     return folderOf([], 'cwd', 'exe', 'fd', ...processFiles.keys(), ...(isTask ? [] : ['task']));
   if (name === 'task' && !isTask) {
@@ -43,10 +40,7 @@ function entryOf(
     return { kind: 'link', target: name === 'exe' ? process.executable : process.cwd };
   const text = processFiles.get(name);
   if (text === undefined) return null;
-  return {
-    kind: 'file',
-    text: () => (isMinimal ? minimalText(subject, name, text(subject)) : text(subject)),
-  };
+  return { kind: 'file', text: () => text(subject) };
 }
 
 /** `path` is absolute. Null unless it is /proc, or belongs to a process of the reader's machine. */
@@ -54,7 +48,6 @@ export function procEntry(reader: Thread, path: string): ProcEntry | null {
   if (path !== '/proc' && !path.startsWith('/proc/')) return null;
   const { processes, threads } = reader.kernel;
   const [, name, ...rest] = path.split('/').filter((part) => part !== '' && part !== '.');
-  if (name === undefined && hasMinimalProc(reader.kernel)) return null;
   if (name === undefined)
     return folderOf(
       processes.map(({ pid }) => pid),

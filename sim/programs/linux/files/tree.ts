@@ -12,7 +12,7 @@ import { checkLimit } from '../limits.ts';
 import { EPOCH } from '../stepper.ts';
 import { encodeText } from '../text.ts';
 import { hostEntry, hostNames } from './host.ts';
-import { isRewritten, paddedBytes, seesHostDetails } from './indexes.ts';
+import { isRewritten, paddedBytes } from './indexes.ts';
 import { entryOn, MODIFIED, realPathOf } from './places.ts';
 
 const { addInode, entryOf, inodeOf, setEntry, updateInode, ROOT } = disks;
@@ -147,8 +147,8 @@ function serialOfHostFile({ serial = 0 }: Inode, name: string): number {
 }
 
 /** The inode number that a program sees. */
-export function serialOf(kernel: Kernel, { number, serial = number }: Inode): number {
-  return seesHostDetails(kernel) ? number : serial;
+export function serialOf({ number, serial = number }: Inode): number {
+  return serial;
 }
 
 /** An install can change a listing, so a replay that diverges must be able to name the folder. */
@@ -174,7 +174,7 @@ export function namesIn(disk: Disk, number: number): string[] {
 export function bytesOf(kernel: Kernel, { shipped, data }: Inode): Bytes {
   if (shipped !== null) {
     kernel.hostFiles.add(shipped);
-    return paddedBytes(kernel, shipped);
+    return paddedBytes(shipped);
   }
   const { content } = data.cached;
   const read = (offset: number, length: number) =>
@@ -186,19 +186,17 @@ export function statusOf(kernel: Kernel, inode: Inode): Status {
   const { disk } = kernel;
   const { kind, shipped, data, modified, accessed, changed } = inode;
   const type = { file: S.REG, directory: S.DIR, link: S.LNK }[kind];
-  const fileSize = () =>
-    shipped === null ? data.cached.content.size : paddedBytes(kernel, shipped).size;
+  const fileSize = () => (shipped === null ? data.cached.content.size : paddedBytes(shipped).size);
   const size =
     kind === 'file' ? fileSize() : kind === 'link' ? encodeText(inode.target).length : PAGE;
   const isDense = kind === 'directory' || (kind === 'file' && shipped !== null);
-  const hasFixedTimes =
-    kind === 'file' && shipped !== null && isRewritten(shipped) && !seesHostDetails(kernel);
+  const hasFixedTimes = kind === 'file' && shipped !== null && isRewritten(shipped);
   // A time that the node itself has set stays.
   const seen = (time: number): number => (hasFixedTimes && time === inode.born ? MODIFIED : time);
   return {
     mode: type | inode.mode,
     inode: inode.number,
-    serial: serialOf(kernel, inode),
+    serial: serialOf(inode),
     links: kind === 'directory' ? linksOfFolder(disk, inode) : inode.links,
     size,
     occupied: isDense ? roundUp(size, PAGE) : disks.bytesOccupied(inode),

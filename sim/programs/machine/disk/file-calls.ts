@@ -10,14 +10,13 @@ export class FileCalls {
   }
 
   /** Counts a call that is about to happen. Returns the failpoint that hits it. */
-  add(call: FileCallName, file: string, canStall = true): Failpoint | undefined {
-    const key = `${call} ${canStall} ${file}`;
+  add(call: FileCallName, file: string): Failpoint | undefined {
+    const key = `${call} ${file}`;
     const known = this.made.get(key);
-    if (known === undefined) this.made.set(key, { call, file, canStall, count: 1 });
+    if (known === undefined) this.made.set(key, { call, file, count: 1 });
     else known.count++;
     for (const [i, point] of this.failpoints.entries()) {
       if (point.left === 0 || point.before !== call || !matches(point.file, file)) continue;
-      if (point.effect === 'stall' && !canStall) continue;
       const left = point.left - 1;
       const counted = { ...point, left, ...(left === 0 && { hit: file }) };
       this.failpoints = this.failpoints.with(i, counted);

@@ -12,11 +12,10 @@ export const echo: Workload = {
   requestShapes: shape('echo', { echo: anything }),
   replies: { echo: replyOf({ echo: anything }) },
   requests: (_, draw) => () => ({ type: 'echo', echo: `Please echo ${draw(128)}` }),
-  check(history, _config, _finalUs, isInexact = false) {
-    const textOf = isInexact ? JSON.stringify : canonical;
+  check(history) {
     for (const [position, { client, input, output }] of history.entries()) {
       if (output === undefined) continue;
-      const [sent, got] = [input, output as Body].map((body) => textOf(body['echo']));
+      const [sent, got] = [input, output as Body].map((body) => canonical(body['echo']));
       if (sent === got) continue;
       return named('wrong echo', `${client} sent ${sent} and got ${got} back`, [position]);
     }

@@ -38,12 +38,12 @@ export const linKv: Workload = {
       };
     };
   },
-  check(history, _, finalUs, isInexact = false) {
+  check(history, _, finalUs) {
     const operations = translated(
       history,
       (request) => ({ ...request, key: JSON.stringify(request['key']) }),
       ({ type }, reply) => {
-        const isAbsent = reply['code'] === NO_SUCH_KEY && !isInexact;
+        const isAbsent = reply['code'] === NO_SUCH_KEY;
         if (type === 'cas' && isAbsent) return { swapped: false, saw: null };
         if (type === 'cas') return { swapped: reply.type === 'cas_ok' };
         return reply.type === 'read_ok' ? (reply['value'] ?? null) : null;

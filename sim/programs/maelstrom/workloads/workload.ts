@@ -36,16 +36,8 @@ export interface Workload {
     fill(memory: Memory, planned: Body): Body;
     learn(memory: Memory, request: Body, completion: Completion): Memory;
   };
-  /**
-   * The output of an operation is the body of its reply. `finalUs`: when final reads begin.
-   * `isInexact`: see `inexact_maelstrom` of a machine.
-   */
-  check(
-    history: ClientHistory,
-    config: MaelstromConfig,
-    finalUs: number,
-    isInexact?: boolean,
-  ): Verdict;
+  /** The output of an operation is the body of its reply. `finalUs`: when final reads begin. */
+  check(history: ClientHistory, config: MaelstromConfig, finalUs: number): Verdict;
 }
 
 export type Memory = Readonly<Record<string, Plain>>;

@@ -18,10 +18,10 @@ interface Pace {
   readonly wakeMs: number;
 }
 
-/** Null if readings take no time: in a stand-in, in a class, and in a run of an older release. */
+/** Null if readings take no time: in a stand-in and in a class. */
 function paceOfProcess(): Pace | null {
   const { seed, harsh, isStandIn } = running().startOptions;
-  if (harsh === undefined || harsh.still_clocks !== undefined || isStandIn === true) return null;
+  if (harsh === undefined || isStandIn === true) return null;
   return perProcess('pace of the clock', () => {
     const source = new Machine(~seed);
     const upToNs = (bound: number): number => (source.random32() % bound) / 1_000_000;

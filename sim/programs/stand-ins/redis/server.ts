@@ -52,11 +52,11 @@ export class Server implements DatabaseHost {
   private nextExpiry = Infinity;
   private secondsTimer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(settings: Settings, commands: Commands, hasEarlyDeadlines = false) {
+  constructor(settings: Settings, commands: Commands) {
     this.settings = settings;
     this.commands = commands;
     this.startedAt = this.now();
-    this.timing = new Timing(hasEarlyDeadlines, () => this.flush());
+    this.timing = new Timing(() => this.flush());
     this.pause = new Pause(this.timing);
     this.dump = new DumpFile(this);
     this.replication = new Replication(this);

@@ -18,16 +18,13 @@ const CHECK_MS = 100;
 
 /** The `process` object. It is given only if the server has the process to itself. */
 interface Owner {
-  readonly env?: Readonly<Record<string, string | undefined>>;
   on(signal: 'SIGTERM', listener: () => void): unknown;
   exit(code: number): void;
 }
 
 export function start(given: Partial<Settings> = {}, owner?: Owner): Listening {
   const settings = readSettings({ ...defaults, ...given });
-  // The simulator sets this for `machine: { early_deadlines: true }`.
-  const hasEarlyDeadlines = owner?.env?.['EARLY_DEADLINES'] !== undefined;
-  const server = new Server(settings, commands, hasEarlyDeadlines);
+  const server = new Server(settings, commands);
   if (settings.append_only === 'no') loadDump(server);
   else server.listeners.push(new AppendOnlyFile(server));
   server.dump.savedChanges = server.changes;

@@ -21,25 +21,21 @@ const wholeSeconds = (ms: number): number => Math.floor(ms / 1000);
 const steadyMs = (): number => Math.round(performance.now() * 100) / 100;
 
 export class Timing {
-  /** Each deadline takes effect at once, as in the traces of version 0.8.0 and earlier. */
-  private readonly isEarly: boolean;
   private readonly startedAt = steadyMs();
   private readonly pending = new Set<Pending>();
   private readonly afterTimer: () => void;
 
-  constructor(isEarly: boolean, afterTimer: () => void) {
-    this.isEarly = isEarly;
+  constructor(afterTimer: () => void) {
     this.afterTimer = afterTimer;
   }
 
   /** `at` is a time of the wall clock. */
   hasPassed(at: number): boolean {
-    return this.isEarly ? Date.now() >= at : Date.now() > at;
+    return Date.now() > at;
   }
 
   /** How long an idle server takes to notice a deadline that is `ms` away. */
   delayFor(ms: number): number {
-    if (this.isEarly) return Math.min(ms, maxDelayMs);
     const uptime = steadyMs() - this.startedAt;
     const task = Math.ceil((uptime + ms + 1) / PERIOD_MS) * PERIOD_MS;
     return Math.min(Math.ceil(task - uptime), maxDelayMs);
@@ -47,7 +43,7 @@ export class Timing {
 
   /** When a save point is due. Redis compares whole seconds, and wants more than it names. */
   saveTime(savedAt: number, ms: number): number {
-    return this.isEarly ? savedAt + ms : 1000 * (wholeSeconds(savedAt + ms) + 1);
+    return 1000 * (wholeSeconds(savedAt + ms) + 1);
   }
 
   /** Calls `action` when the server notices that `ms` have passed. */
@@ -71,7 +67,7 @@ export class Timing {
 
   /** Ends the timeouts that have passed, the earliest first. */
   endDue(): void {
-    if (this.isEarly || this.pending.size === 0) return;
+    if (this.pending.size === 0) return;
     const now = Math.floor(steadyMs());
     const due = [...this.pending].filter(({ at }) => at < now).toSorted((a, b) => a.at - b.at);
     // A client that one of them releases may serve another.

@@ -1,5 +1,4 @@
 /** Loads scenarios in the browser, using the protocols that are bundled into the page. */
-import { loadAsRecorded, type StoredRun } from '../../../earlier/index.ts';
 import { assert, valueOf, type DrawKey, type Strategy } from '../../../engine/index.ts';
 import type { RequestFault } from '../../../faults/index.ts';
 import { catalogue, entryOf, withStateMachine } from '../../../load/registry/index.ts';
@@ -29,18 +28,6 @@ export function prepareText(
   const loaded = loadScenario(text, { file, catalogue: known });
   if (!loaded.ok) return formatProblems(loaded.problems).trimEnd();
   return prepare(loaded.scenario, { seed, catalogue: known });
-}
-
-/** The same for the scenario of a trace, with its text as the trace's release ran it. */
-export function prepareRecorded(
-  { scenario, seed }: TraceHeader,
-  stored: StoredRun,
-  known = catalogueIn(scenario.text),
-): { readonly prepared: Prepared; readonly text: string } | string {
-  if (typeof known === 'string') return known;
-  const loaded = loadAsRecorded(scenario, stored, known);
-  if (!loaded.ok) return formatProblems(loaded.problems).trimEnd();
-  return { prepared: prepare(loaded.scenario, { seed, catalogue: known }), text: loaded.text };
 }
 
 /** The catalogue, including the user's own protocol if the page was built with it. */

@@ -2,7 +2,7 @@
  * "Fork from here": replays a run up to a step, applies edits, and continues with the same seed.
  */
 import { World, type Violation } from '../../../engine/index.ts';
-import type { Catalogue, Prepared } from '../../../scenario/index.ts';
+import { Draft, migrated, type Catalogue, type Prepared } from '../../../scenario/index.ts';
 import {
   beginLike,
   joinParts,
@@ -12,7 +12,7 @@ import {
   verdictsOf,
 } from '../../../trace/index.ts';
 import { Branch } from './branch.ts';
-import { knownDraws, prepareRecorded, prepareText, rewritten } from './engine.ts';
+import { knownDraws, prepareText, rewritten } from './engine.ts';
 import type { ForkDone, ForkRequest, RunEnd, RunRequest } from './request.ts';
 import type { WorkerAnswer, WorkerRequest } from './request.ts';
 import type { ScriptNotes } from './script.ts';
@@ -53,10 +53,10 @@ function rerun({ text, file, seed }: RunRequest, version: string): WorkerAnswer 
 
 function fork(request: ForkRequest, version: string, known?: Catalogue): WorkerAnswer {
   const { header, before } = request;
-  const recorded = prepareRecorded(header, request.stored, known);
-  if (typeof recorded === 'string') return failed(recorded);
-  const { prepared, text } = recorded;
   const { file } = header.scenario;
+  const { text } = migrated(Draft.of(header.scenario.text));
+  const prepared = prepareText(text, file, header.seed, known);
+  if (typeof prepared === 'string') return failed(prepared);
   const parts: Uint8Array[] = [];
   const about = { engine: version, file, text, mutants: header.mutants };
   const draws = [request.start, ...before, ...request.after].flatMap((one) => one.draws ?? []);

@@ -14,7 +14,7 @@ import {
   type TraceHeader,
 } from '../../../trace/index.ts';
 import type { SceneCut } from '../model/scene.ts';
-import { knownDraws, prepareRecorded } from './engine.ts';
+import { knownDraws, prepareText } from './engine.ts';
 import type { ProbeAnswer, ProbedNode, Probed, ProbeRequest } from './request.ts';
 
 /** Events between two saved worlds: a step back replays at most this many. */
@@ -29,10 +29,9 @@ class Probe {
   private world: World;
 
   /** Throws when the scenario cannot run in the page. */
-  constructor({ header, stored, start }: ProbeRequest) {
-    const recorded = prepareRecorded(header, stored);
-    if (typeof recorded === 'string') throw new Error(recorded);
-    const { prepared } = recorded;
+  constructor({ header, start }: ProbeRequest) {
+    const prepared = prepareText(header.scenario.text, header.scenario.file, header.seed);
+    if (typeof prepared === 'string') throw new Error(prepared);
     for (const [key, value] of start.draws ?? []) this.draws.set(key, value);
     this.header = header;
     this.world = beginLike(header, new World(prepared.world, knownDraws(header.order, this.draws)));

@@ -1,5 +1,4 @@
 /** The messages between the page and its worker: plain data that can be posted. */
-import type { StoredRun } from '../../../earlier/index.ts';
 import type { TraceEvent, TraceFooter, TraceHeader, TraceStart } from '../../../trace/index.ts';
 import type { StoryLine } from '../../../trace/index.ts';
 import type { SceneCut } from '../model/scene.ts';
@@ -8,7 +7,6 @@ import type { Edit, Continuation } from './edit.ts';
 export interface ForkRequest {
   readonly type: 'fork';
   readonly header: TraceHeader;
-  readonly stored: StoredRun;
   readonly start: TraceStart;
   /** The events before the fork, from the first one of the run. */
   readonly before: readonly TraceEvent[];
@@ -56,7 +54,6 @@ export interface ProbeRequest {
   /** The runs on the page; the worker forgets the others. */
   readonly shown: readonly number[];
   readonly header: TraceHeader;
-  readonly stored: StoredRun;
   readonly start: TraceStart;
   /** The events up to the step that have not been sent before. */
   readonly events: readonly TraceEvent[];

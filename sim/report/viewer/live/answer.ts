@@ -43,11 +43,11 @@ function perform(request: LiveRequest, version: string): LiveAnswer {
     return typeof link === 'string' ? { type: 'failed', problem: link } : { type: 'link', link };
   }
   if (request.type === 'begin') {
-    const begun = new Session(request.setup, undefined, request.recording?.release);
-    if (request.recording === undefined) begun.skipFirstWait();
-    else replay(begun, request.recording);
-    session = begun;
-    return { ...session.moment(), breakable: breakableIn(request.setup.protocol) };
+    const { setup, recording } = request;
+    const begun = replay(() => new Session(setup), recording ?? { past: [], nowUs: 0 });
+    if (recording === undefined) begun.session.skipFirstWait();
+    session = begun.session;
+    return { ...session.moment(), breakable: breakableIn(setup.protocol), problem: begun.problem };
   }
   if (session === null) throw new Error('No cluster is running.');
   if (request.type === 'save') return run(session.scenario(), 'live.yaml', seedOf(session.setup));

@@ -1,7 +1,5 @@
 /** Validates a link. The worker does this for the page, which would otherwise need zod too. */
 import { z } from 'zod';
-import { CURRENT_RELEASE, RELEASES } from '../../../reasons/index.ts';
-import { newerRelease } from '../../../support/values/index.ts';
 import { checksumOf, isTooLate, LINK_FORMAT, LINK_LIMITS, LONGEST_LINK } from './link.ts';
 import type { Link } from './request.ts';
 
@@ -15,18 +13,10 @@ const PERCENT_ENCODED = /%[0-7][0-9a-f]/gi;
 /** A mail program wraps a long line, and quotes each part with ">", as text or as HTML. */
 const WRAPPING = /<w?br ?\/?>|&gt;|[\s>]/gi;
 
-/** The links of this release and of earlier ones name none. */
-const LAST_UNNAMED_RELEASE = '0.13.0';
-/** No link names an earlier release, whose bugs could solve a challenge. */
-const release = z.enum(RELEASES.slice(RELEASES.indexOf(LAST_UNNAMED_RELEASE)));
-
 const name = z.string().max(200);
 const time = z.int().min(0);
 const sides = z.array(z.array(name));
-const newer = z.union([
-  z.object({ format: z.int().gt(LINK_FORMAT) }),
-  z.object({ release: z.string().refine((one) => newerRelease(one, CURRENT_RELEASE) !== null) }),
-]);
+const newer = z.object({ format: z.int().gt(LINK_FORMAT) });
 
 const action = z.union([
   z.strictObject({
@@ -55,7 +45,10 @@ const link = z.object({
     .exactOptional(),
   past: z.array(z.object({ atUs: time, action })),
   nowUs: time,
-  release: release.default(LAST_UNNAMED_RELEASE),
+  release: z
+    .string()
+    .regex(/^[\w.+-]{1,40}$/)
+    .exactOptional(),
 });
 
 /** Reads the link in a text. Returns a message if it refuses it. */

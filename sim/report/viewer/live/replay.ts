@@ -3,8 +3,15 @@ import type { Scene } from '../model/scene.ts';
 import type { Action, Recording } from './request.ts';
 import type { Session } from './session.ts';
 
-/** `session` must be new. Throws if an action is not possible. */
-export function replay(session: Session, { past, nowUs }: Recording): void {
+interface Replayed {
+  readonly session: Session;
+  /** Set if an action is not possible. The session then stands just before that action. */
+  readonly problem?: string;
+}
+
+/** `begin` makes a new session. */
+export function replay(begin: () => Session, { past, nowUs }: Recording): Replayed {
+  const session = begin();
   for (const [i, { atUs, action }] of past.entries()) {
     try {
       if (atUs < session.world.now) throw new Error('It is earlier than the one before it.');
@@ -13,12 +20,13 @@ export function replay(session: Session, { past, nowUs }: Recording): void {
       session.act(action);
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error);
-      throw new Error(`Action ${i + 1} (${action.type}) is not possible. ${reason}`, {
-        cause: error,
-      });
+      // The action may have been performed in part.
+      const before = replay(begin, { past: past.slice(0, i), nowUs: atUs });
+      return { ...before, problem: `Action ${i + 1} (${action.type}) is not possible. ${reason}` };
     }
   }
   session.go(Math.max(nowUs, session.world.now));
+  return { session };
 }
 
 /** An action becomes a step of a schedule, in which one word can stand for many nodes. */

@@ -43,7 +43,7 @@ export interface TimedAction {
 export interface Recording {
   readonly past: readonly TimedAction[];
   readonly nowUs: number;
-  /** The release whose protocols the session runs. Default: this one. */
+  /** The release that made its link. Links up to 0.13.0 name none. */
   readonly release?: string | undefined;
 }
 
@@ -73,10 +73,10 @@ export interface Moment {
   readonly marks: readonly number[];
   /** The actions up to now. */
   readonly past: readonly TimedAction[];
-  /** The release whose protocols the session runs. A link may have named an earlier one. */
-  readonly release: string;
   /** Only in the answer to `begin`. */
   readonly breakable?: readonly Breakable[];
+  /** In the same answer: why the session ends before the last action of its recording. */
+  readonly problem?: string | undefined;
 }
 
 interface Searched {

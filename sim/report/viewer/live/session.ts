@@ -2,11 +2,9 @@
  * A cluster that runs without end. The session is a schedule that is written as it runs, so its
  * scenario gives the same run. It keeps no events: going back starts from a saved world.
  */
-import { loadAsRecorded } from '../../../earlier/index.ts';
 import { eventIdentity, findPending, LONGEST_US, mayHappen } from '../../../engine/index.ts';
 import { timed, World, type PrefixStep } from '../../../engine/index.ts';
 import type { WrittenStep } from '../../../faults/index.ts';
-import { CURRENT_RELEASE } from '../../../reasons/index.ts';
 import type { Catalogue } from '../../../scenario/index.ts';
 import { loadScenario, prepare, writeYaml, type Prepared } from '../../../scenario/index.ts';
 import { editText } from '../fork/edit.ts';
@@ -35,7 +33,6 @@ interface Saved {
 export class Session {
   readonly setup: Setup;
   private readonly catalogue: Catalogue;
-  private readonly release: string;
   private actions: readonly Done[] = [];
   private watch!: Watch; // `restart` sets it.
   private done = 0;
@@ -43,13 +40,8 @@ export class Session {
   private saveEveryUs = 250_000;
   private endUs = 0;
 
-  /** The protocol behaves as it did in `release`. Throws if the setup is not valid. */
-  constructor(
-    setup: Setup,
-    catalogue = catalogueOf(setup.protocol),
-    release: string = CURRENT_RELEASE,
-  ) {
-    this.release = release;
+  /** Throws if the setup is not valid. */
+  constructor(setup: Setup, catalogue = catalogueOf(setup.protocol)) {
     this.catalogue = catalogue;
     this.setup = setup;
     this.restart();
@@ -117,7 +109,6 @@ export class Session {
       nowUs: world.violation === null ? world.now : endUs,
       nextUs: Math.min(world.nextTime(), actions[done]?.atUs ?? Infinity),
       endUs,
-      release: this.release,
       marks: actions.slice(-MOST_MARKS).map(({ atUs }) => atUs),
       past: actions.slice(0, done).map(({ atUs, action }) => ({ atUs, action })),
     };
@@ -130,7 +121,7 @@ export class Session {
     const actions = this.actions.slice(0, this.done);
     const schedule: WrittenStep[] = [];
     // Releasing a message before it is due moves the clock, so the times come from a replay.
-    const replay = new Session(this.setup, this.catalogue, this.release);
+    const replay = new Session(this.setup, this.catalogue);
     replay.actions = actions;
     replay.restart();
     const runTo = (toUs: number) => {
@@ -146,15 +137,7 @@ export class Session {
     if (endUs > replay.world.now) schedule.push(`run ${endUs - replay.world.now}us`);
     const expect = violation === null ? 'standstill' : 'violates';
     const fields = fieldsOf(this.setup, byzantineIn(actions), this.catalogue);
-    return this.textOf({ ...fields, schedule, after_schedule: 'stop', expect });
-  }
-
-  private textOf(fields: Record<string, unknown>): string {
-    const { release, catalogue } = this;
-    const text = writeYaml(fields);
-    if (release === CURRENT_RELEASE) return text;
-    const stored = { release, seed: seedOf(this.setup), marks: null, trace: null };
-    return loadAsRecorded({ text, file: FILE }, stored, catalogue).text;
+    return writeYaml({ ...fields, schedule, after_schedule: 'stop', expect });
   }
 
   private restart(): void {
@@ -166,7 +149,7 @@ export class Session {
 
   private prepared(byzantine: readonly string[], schedule: readonly WrittenStep[]): Prepared {
     const { catalogue } = this;
-    const text = this.textOf({ ...fieldsOf(this.setup, byzantine, catalogue), schedule });
+    const text = writeYaml({ ...fieldsOf(this.setup, byzantine, catalogue), schedule });
     const loaded = loadScenario(text, { file: FILE, catalogue });
     if (!loaded.ok) throw new Error(loaded.problems.map(({ message }) => message).join('; '));
     // A history would grow without end, and no lamp reads it.

@@ -18,12 +18,8 @@ export function judge(challenge: Challenge, address: string, catalogue: Catalogu
   if (typeof link === 'string') return { outcome: 'unreadable', reason: link };
   const exceeded = exceededLimit(challenge, link.past);
   if (exceeded !== null) return { outcome: 'not solved', reason: exceeded };
-  const session = new Session(challenge.setup, catalogue, link.release);
-  try {
-    replay(session, link);
-  } catch (error) {
-    return { outcome: 'not solved', reason: messageOf(error) };
-  }
+  const { session, problem } = replay(() => new Session(challenge.setup, catalogue), link);
+  if (problem !== undefined) return { outcome: 'not solved', reason: problem };
   const { scene } = session.moment();
   if (!isGoalReached(challenge, scene)) {
     return { outcome: 'not solved', reason: `${challenge.setup.goal} still holds.` };

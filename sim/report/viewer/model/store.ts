@@ -2,7 +2,6 @@
  * A trace in the page's memory: the file's bytes, columns for all events, and blocks of 500 events
  * that are decoded on demand. A million events fit this way; as objects they would not.
  */
-import { storedBlocks, type StoredRun } from '../../../earlier/index.ts';
 import type { Panel } from '../../../engine/index.ts';
 import {
   expandSnapshot,
@@ -63,7 +62,6 @@ export class Store {
   /** It grows with the cluster, because each of `made` copies the nodes that have changed. */
   private readonly stride: number;
   private lastRead: { readonly frame: Frame; readonly snapshot: Snapshot } | null = null;
-  private storedRun: StoredRun | undefined;
   private readonly decoded = new Map<number, readonly TraceEvent[]>();
   private readonly decoder = traceDecoder();
 
@@ -144,11 +142,6 @@ export class Store {
   }
 
   /** The violation found in an event or at the end of the run, or null. */
-  /** What tells the behaviours of the release that recorded it. */
-  get stored(): StoredRun {
-    return (this.storedRun ??= storedBlocks(this));
-  }
-
   get violation(): TracedViolation | null {
     // The store may end before the run does.
     if (this.footer?.counters.events === this.count) return this.footer.violation;

@@ -1,7 +1,7 @@
 /** The page's address is a link to what it shows: a step, a beat, or a live session. */
 import { batch, computed, effect, signal } from '@preact/signals';
 import { formatLink, LIVE_PREFIX } from '../live/link.ts';
-import { seedOf } from '../live/request.ts';
+import { seedOf, type Link } from '../live/request.ts';
 import { linkedBeat, runOf, stepOf, type PlayedLesson, type RunName } from '../model/lesson.ts';
 import { formatHash, parseHash, type Place } from '../model/permalink.ts';
 import { go, lesson, node, panes, source, tab, tabs } from './app-state.ts';
@@ -23,6 +23,8 @@ import { ask } from './worker-client.ts';
 /** What became of opening or copying a link. */
 export const linkNotice = signal('');
 
+declare const SCHISM_VERSION: string;
+
 const CHALLENGE = '#challenge';
 /** Updates of the address are slow, and browsers limit their rate. */
 const DEBOUNCE_MS = 200;
@@ -31,8 +33,9 @@ let timer = 0;
 /** Shows what the address names. A refused link changes nothing. */
 export async function restoreFromUrl(address: string): Promise<void> {
   clearTimeout(timer);
+  linkNotice.value = '';
   const problem = await open(new URL(address).hash);
-  linkNotice.value = problem === null ? '' : `This link was not opened. ${problem}`;
+  if (problem !== null) linkNotice.value = `This link was not opened. ${problem}`;
 }
 
 async function open(hash: string): Promise<string | null> {
@@ -54,12 +57,29 @@ async function openSession(address: string): Promise<string | null> {
   const answer = await ask({ type: 'parse', address });
   if (answer.type !== 'link') return answer.type === 'failed' ? answer.problem : null;
   const { link } = answer;
+  const problem = await openLink(link);
+  linkNotice.value = differencesFrom(link).join(' ');
+  return problem;
+}
+
+async function openLink(link: Link): Promise<string | null> {
   if (link.setup !== undefined) {
     const isLivePage = source.value.live !== undefined;
     return isLivePage ? restore(link.setup, link) : 'It belongs to the live page.';
   }
   const task = lesson.value?.challenge;
   return task ? openChallenge(task, link) : 'It belongs to the page of a challenge.';
+}
+
+/** Why the session that has just opened may not be the one that was shared. */
+function differencesFrom({ release }: Link): string[] {
+  const maker = release === undefined ? 'An earlier release' : `Schism ${release}`;
+  const ofRelease = `${maker} made this link. This is ${SCHISM_VERSION}, so the run may differ.`;
+  const problem = moment.value?.problem;
+  return [
+    ...(release === SCHISM_VERSION ? [] : [ofRelease]),
+    ...(problem === undefined ? [] : [`${problem} The session stands just before it.`]),
+  ];
 }
 
 function hasStep(name: RunName, step: number): boolean {
@@ -101,7 +121,7 @@ const actionCount = computed(() => moment.value?.past.length);
 function sessionFragment(): string | null {
   const past = actionCount.value === 0 ? [] : (moment.peek()?.past ?? []);
   const nowUs = Math.floor(isFrozen.value ? liveClock.value : liveClock.peek());
-  const recording = { past, nowUs, release: moment.peek()?.release };
+  const recording = { past, nowUs, release: SCHISM_VERSION };
   if (challenge.value !== null) return formatLink(recording);
   return formatLink({ setup: { ...setup.value, seed: seedOf(setup.value) }, ...recording });
 }

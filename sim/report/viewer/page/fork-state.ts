@@ -72,7 +72,6 @@ export async function runFork(pane: TracePane): Promise<void> {
   const answer = await (runsPrograms(pane) ? askServer : ask)({
     type: 'fork',
     header: store.header,
-    stored: store.stored,
     start: store.start,
     before: store.slice(0, at + 1),
     edits: edits.value,

@@ -107,8 +107,7 @@ async function replayTo(run: TracePane): Promise<void> {
   replay.sent += events.length;
   isBusy.value = true;
   const shown = panes.value.map((one) => replayOf(one).id);
-  const { header, stored, start } = store;
-  const trace = { header, stored, start };
+  const trace = { header: store.header, start: store.start };
   const answer = await ask({ type: 'probe', run: replay.id, shown, ...trace, events, step });
   replay.result.value = answer.type === 'failed' ? answer.problem : answer;
   isBusy.value = false;

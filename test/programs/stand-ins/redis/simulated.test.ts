@@ -43,10 +43,7 @@ test.each([
   expect(await replies(body, options, faults)).toEqual([expected]);
 });
 
-test.each([
-  [false, 'late'],
-  [true, '*-1'],
-])('with early_deadlines: %s, a push just after the timeout gives %s', async (isEarly, reply) => {
+test('a push just after the timeout still reaches the blocked client', async () => {
   const app = `${prelude} await sleep(500);
     ask('db', 'BLPOP k 0.02').then(console.log);
     await sleep(50); await ask('db', 'LPUSH k late');`;
@@ -55,10 +52,9 @@ test.each([
     {
       programs: { db: { run: 'redis' }, app: { run: './app.ts' } },
       network_assumptions: { latency_ms: 1 },
-      machine: { early_deadlines: isEarly },
     },
   );
-  expect(said).toEqual([`app: ${reply}`]);
+  expect(said).toEqual(['app: late']);
 });
 
 test('min-replicas-to-write stops a cut-off primary until the partition heals', async () => {

@@ -26,7 +26,7 @@ export function onPool<Result>(work: PoolWork, act: () => Result): Result {
 export function failsAt(call: FileCallName, path: string): boolean {
   const it = running();
   if (it.end !== null) return false;
-  const hit = it.onFileCall?.(call, path, current !== null);
+  const hit = it.onFileCall?.(call, path);
   if (hit?.effect === 'stall') {
     if (current === null) stallCall(hit.stallMs);
     else current.stallMs += hit.stallMs;

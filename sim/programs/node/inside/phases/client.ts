@@ -70,8 +70,7 @@ async function repeat(client: Client): Promise<void> {
       (answer) => {
         settle();
         const { status } = answer;
-        const isInjected = isInjected429(answer) && !it.harsh.isOn('uncounted_429');
-        if (status >= 500 || isInjected) failedRequests++;
+        if (status >= 500 || isInjected429(answer)) failedRequests++;
         it.world.report?.(['status', String(status)]);
       },
       (error: unknown) => {

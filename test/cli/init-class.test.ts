@@ -1,17 +1,17 @@
-/** Scripts rely on the paths that `init` wrote in a release. */
+/** `init --class` writes two examples. */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
-import { cli, temporaryFolder } from '../cli/harness.ts';
+import { cli, temporaryFolder } from './harness.ts';
 import { slow } from '../helpers/slow.ts';
 
 const project = temporaryFolder();
 
 slow.each([
-  ['0.9.0', 'election', 'election'],
-  ['0.10.0', 'consensus', 'raft'],
-])('as in %s, init --class writes %s/', async (_release, folder, name) => {
+  ['election', 'election'],
+  ['consensus', 'raft'],
+])('init --class writes %s/', async (folder, name) => {
   await cli(['init', project, '--class']);
   const files = [`${name}.ts`, `${name}.test.ts`, `${name}.yaml`, 'node.ts', 'tsconfig.json'];
   expect(readdirSync(join(project, folder))).toEqual(expect.arrayContaining(files));

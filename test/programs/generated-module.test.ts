@@ -1,4 +1,4 @@
-/** A right test of 0.12.0, whose program generates a module that its project has too. */
+/** A right program generates a module that its project has too. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';

@@ -1,20 +1,8 @@
-/** What 0.13.0 stored or expected of the checks that have been corrected since. */
-import { join } from 'node:path';
+/** A scenario that expects a stall keeps the deadline of its check. */
 import { expect, test } from 'vitest';
 import { classProject } from '../classes/project.ts';
-import { cli } from '../cli/harness.ts';
 
 const { run } = classProject();
-
-test.each([
-  ['bank', 'a list from `balances`'],
-  ['one-way', 'a lasting fault of its schedule'],
-])('the replay of the false accusation %s names its correction', async (name, words) => {
-  const path = join(import.meta.dirname, 'accusations-0.13.0', `${name}.msgpack`);
-  const { code, out } = await cli(['replay', path]);
-  expect(out).toContain('These checks have been corrected since Schism 0.13.0');
-  expect([code, out]).toEqual([4, expect.stringContaining(words)]);
-});
 
 const engine = new URL('../../sim/api/engine.ts', import.meta.url).href;
 

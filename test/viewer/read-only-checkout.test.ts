@@ -1,4 +1,4 @@
-/** In 0.9.0, pages worked from a checkout that another user had installed. */
+/** Pages work from a checkout that another user has installed. */
 import { spawnSync } from 'node:child_process';
 import { cpSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';

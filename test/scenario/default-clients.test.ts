@@ -1,4 +1,4 @@
-/** In 0.12.0, default clients checked no history if an option could weaken it. */
+/** Default clients check no history if an option could weaken it. */
 import { expect, test } from 'vitest';
 import { subject } from '../../sim/api/property.ts';
 

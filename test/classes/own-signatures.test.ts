@@ -1,6 +1,6 @@
-/** A right class with signatures of its own passed in 0.12.0. No lie may replay another run's. */
+/** A right class with signatures of its own passes: no lie may replay another run's. */
 import { expect } from 'vitest';
-import { classProject } from '../classes/project.ts';
+import { classProject } from './project.ts';
 import { slow } from '../helpers/slow.ts';
 
 const { search } = classProject();

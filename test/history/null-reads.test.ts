@@ -1,4 +1,4 @@
-/** In 0.13.0, a client could return null for a read of a counter or a set that had failed. */
+/** A client may return null for a read of a counter or a set that has failed. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { counter } from 'schism/history';

@@ -1,4 +1,4 @@
-/** Right tests of 0.12.0 whose faults never end. All use seed 1. */
+/** Right tests whose faults never end. All use seed 1. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -14,7 +14,7 @@ const cluster = { cluster_config: { nodes: 3 }, seed: 1 };
 const split = { ...cluster, schedule: ['run 1s', 'partition n1 | n2 | n3'], duration: '12s' };
 
 const RULES = `export const eventually = {
-  'nobody leads': (nodes) => nodes.every(({ role }) => role !== 'leader'),
+  'no node leads': (nodes) => nodes.every(({ role }) => role !== 'leader'),
 };`;
 
 const idle = { ...cluster, workload: { clients: 0 }, duration: '12s' };
