@@ -13,7 +13,7 @@ const PAGES = join('sim/report/viewer/bundle');
 const PARTS = 'sim protocols invariants scripts package.json tsconfig.json tsconfig.base.json';
 
 function schism(...args: string[]): { status: number | null; stderr: string } {
-  const env = { ...process.env, XDG_CACHE_HOME: join(folder, 'cache') };
+  const env = { ...process.env, TMPDIR: folder };
   const main = join(checkout, 'scripts/sim.mjs');
   return spawnSync(process.execPath, [main, ...args], { cwd: folder, env, encoding: 'utf8' });
 }
@@ -34,5 +34,5 @@ slow('a failure and `view` get a page, although the checkout cannot take it', ()
   for (const page of ['out/bug-1.html', 'view.html']) {
     expect(readFileSync(join(folder, page), 'utf8').includes('bug-1.msgpack')).toBe(true);
   }
-  expect(readdirSync(join(folder, 'cache/schism-pages'))).toHaveLength(1);
+  expect(readdirSync(folder).filter((name) => name.startsWith('schism-pages-'))).toEqual([]);
 });

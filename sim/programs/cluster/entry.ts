@@ -71,7 +71,7 @@ export interface Cluster {
   /** False: each process of the user's programs evaluates its packages itself. */
   readonly sharesPackages?: boolean;
   /** Builds the nodes from one spec for each program, in place of `count`. */
-  readonly arrange?: (specs: readonly NodeSpec<CompiledProgram>[]) => NodeSpec<CompiledProgram>[];
+  readonly arrange?: (specs: readonly NodeSpec[]) => NodeSpec[];
 }
 
 interface Runnable {
@@ -253,8 +253,7 @@ export async function programsEntry(
   );
   const setupSpec = setup && specs.pop();
   if (cluster.arrange !== undefined) {
-    // The released type of `arrange` names the fields of Node.js programs.
-    const arranged = cluster.arrange(specs.splice(0) as NodeSpec<CompiledProgram>[]);
+    const arranged = cluster.arrange(specs.splice(0));
     const hosts = hostsOf(arranged.map(({ id }) => id));
     specs.push(...arranged.map((spec) => ({ ...spec, hosts })));
   }

@@ -2,12 +2,13 @@
  * In a checkout, builds a page or installs a development dependency when it is first needed.
  * The installed package has no `scripts/`, so there nothing is ever built or installed.
  */
-import { existsSync, readFileSync } from 'node:fs';
+import { accessSync, constants, existsSync, mkdirSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { PAGES, writablePageFolder } from './page-folder.ts';
 import { packageRoot } from './root.ts';
 
+const PAGES = 'sim/report/viewer/bundle';
 const BUILDERS = { viewer: 'build-viewer.mjs', study: 'build-study-page.mjs' } as const;
 
 const pathOf = (file: string): string => fileURLToPath(new URL(file, packageRoot()));
@@ -25,14 +26,26 @@ function runScript(name: string, args: readonly string[] = []): void {
   });
 }
 
+/** In a read-only checkout, each process builds its pages in a temporary folder. */
+function writablePageFolder(): string {
+  try {
+    mkdirSync(pathOf(PAGES), { recursive: true });
+    accessSync(pathOf(PAGES), constants.W_OK);
+    return pathOf(PAGES);
+  } catch {
+    const folder = mkdtempSync(join(process.getBuiltinModule('node:os').tmpdir(), 'schism-pages-'));
+    process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
+    return folder;
+  }
+}
+
 let pageFolder: string | null = null;
 
 /** Returns the path of a built page. The file is missing only if it could not be built. */
 export function pageOnDemand(page: keyof typeof BUILDERS): string {
   const own = pathOf(`${PAGES}/${page}.html`);
   if (existsSync(own) || !existsSync(pathOf('scripts'))) return own;
-  pageFolder ??= writablePageFolder(pathOf('.'));
-  if (pageFolder === null) return own;
+  pageFolder ??= writablePageFolder();
   const path = join(pageFolder, `${page}.html`);
   if (!existsSync(path)) runScript(BUILDERS[page], [pageFolder]);
   return path;
