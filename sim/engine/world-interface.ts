@@ -57,6 +57,8 @@ export interface World extends WorldView {
   lastFaultAt: number;
   /** The latest fault or scripted request, with placeholders such as {leader} unresolved. */
   lastFault: FaultAction | null;
+  /** The sequence number of the latest scripted request, or -1. */
+  lastScripted: number;
   /** When an event was last found withheld. `lastFaultAt` cannot tell, if a fault came with it. */
   withheldAt?: number | undefined;
   /** The checks whose failure `excusesStall` has excused. They are off until the next fault. */

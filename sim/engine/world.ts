@@ -72,6 +72,7 @@ class Cluster implements World {
   exits: World['exits'] = null;
   noted: World['noted'] = null;
   lastFault: FaultAction | null = null;
+  lastScripted = -1;
   withheldAt: World['withheldAt'] = -1;
   excused: World['excused'] = undefined;
   outcomes: World['outcomes'] = undefined;
@@ -147,6 +148,7 @@ class Cluster implements World {
       this.director = parent.director?.fork() ?? null;
       this.adversary = parent.adversary?.fork() ?? null;
       this.lastFaultAt = parent.lastFaultAt;
+      this.lastScripted = parent.lastScripted;
       ({ lastFault: this.lastFault, struck: this.struck, exits: this.exits } = parent);
       this.hits = parent.hits;
       this.spans = parent.spans;

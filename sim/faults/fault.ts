@@ -285,6 +285,10 @@ export type RequestFault = {
   };
   /** The request and its answer count in the clients' history. */
   readonly isInHistory?: true;
+  /** Its sequence number, which signatures and digests contain. Default: the index of its event. */
+  readonly sequence?: number;
+  /** In a schedule: it arrives only by a later step. */
+  readonly isInFlight?: true;
 };
 
 /** Searches use these to drop or duplicate one message, named by identity. */

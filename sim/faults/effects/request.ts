@@ -11,8 +11,9 @@ const CLIENT = 'script';
 export function performRequest(world: World, fault: RequestFault): Performed {
   const [node] = resolveNodes(world, [fault.node]);
   if (node === undefined) return { done: { ...fault, skipped: 'no such node' }, undo: null };
-  // The event index serves as an increasing sequence number.
-  const { eventIndex: sequence } = world;
+  // A node would take a request for a repeat if its number did not grow.
+  const sequence = Math.max(fault.sequence ?? world.eventIndex, world.lastScripted + 1);
+  world.lastScripted = sequence;
   const { command } = fault;
   const request: Request = { client: CLIENT, sequence, command, attempt: 1 };
   if (fault.isInHistory === true) Object.assign(request, { isInHistory: true });

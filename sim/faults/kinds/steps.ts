@@ -46,6 +46,18 @@ export const stepKinds = {
             .describe(
               "The request and its answer count in the clients' history, as a further client.",
             ),
+          request_number: z
+            .int()
+            .min(0)
+            .optional()
+            .describe(
+              'Its sequence number, if a lie quotes it. Default: the index of its event. ' +
+                'It is raised to exceed that of the request before.',
+            ),
+          in_flight: z
+            .literal(true)
+            .optional()
+            .describe('In a schedule: it arrives only by a step such as `deliver n1<-script put`.'),
         })
         .catchall(requestField)
         .describe(
@@ -54,11 +66,19 @@ export const stepKinds = {
             "{ node: '{leader}', type: change-membership, add: n4, remove: n1 }.",
         ),
       'nodes',
-      ({ node, in_history: isInHistory, ...command }) => ({
+      ({
+        node,
+        in_history: isInHistory,
+        request_number: sequence,
+        in_flight: isInFlight,
+        ...command
+      }) => ({
         kind: 'request',
         node,
         command: command as { type: string },
         ...(isInHistory && { isInHistory }),
+        ...(sequence !== undefined && { sequence }),
+        ...(isInFlight && { isInFlight }),
       }),
     ),
     write: writeRequest,
@@ -125,9 +145,15 @@ function messageText(identity: string): string {
 }
 
 /** Uses a mapping if a value would be misread in a string, such as digits or several words. */
-function writeRequest({ node, command, isInHistory }: RequestFault): WrittenStep {
+function writeRequest(request: RequestFault): WrittenStep {
+  const { node, command, isInHistory, sequence, isInFlight } = request;
   const { type, ...fields } = command;
-  if (isInHistory) return { request: { node, type, ...fields, in_history: true } };
+  const marks = {
+    ...(isInHistory && { in_history: true }),
+    ...(sequence !== undefined && { request_number: sequence }),
+    ...(isInFlight && { in_flight: true }),
+  };
+  if (Object.keys(marks).length > 0) return { request: { node, type, ...fields, ...marks } };
   const values = Object.values(fields);
   const isPlain = values.every(
     (value) =>

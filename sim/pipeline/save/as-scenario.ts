@@ -63,7 +63,11 @@ export function recordAsScenario({ failure, shrunk }: ShrunkFailure): Recording 
   if (timeline !== undefined) return recordTimeline(failure, timeline);
   const { variant, violation, steps } = shrunk ?? shrinkRequestOf(failure);
   const run = { variant, violation, steps };
-  if (faultFree !== undefined) return recordWithFaultFreePhase(subject, run, faultFree, seed);
+  if (faultFree !== undefined) {
+    const record = (isExact: boolean) =>
+      recordWithFaultFreePhase(subject, run, faultFree, seed, isExact);
+    return record(false) ?? record(true);
+  }
   const untuned = withoutIdleTuning(subject, run, seed);
   // A schedule can skip time, so an invariant with a deadline may fail before this one.
   const narrow = tryChanged(untuned, setting({ invariants: [violation.invariant] }));
@@ -151,6 +155,7 @@ function recordWithFaultFreePhase(
   run: Run,
   phase: FaultFreePhase,
   seed: string,
+  isExact: boolean,
 ): Recording | null {
   const { variant, violation } = run;
   const write = (schedule: readonly WrittenStep[], ...edits: Edit[]) => {
@@ -161,8 +166,8 @@ function recordWithFaultFreePhase(
   const world = variantWorld(subject, variant, seed, violation);
   if (bare === null || world === null) return null;
   const steps = withPauses(bare.prepare(seed).world, run.steps);
-  const written = scheduleOf(world, nameable(world, steps));
-  const requests = requestsInFlight(world);
+  const written = scheduleOf(world, nameable(world, steps), isExact);
+  const requests = isExact ? [] : requestsInFlight(world);
   const closing = phase.faults.filter((fault) => changes(world, fault));
   // The invariant's deadline counts from a fault, so keep one even if it has no effect.
   if (closing.length === 0 && steps.length > 0) closing.push({ kind: 'heal', what: 'messages' });
@@ -240,18 +245,18 @@ function recordAsSchedule(subject: Subject, run: Run, seed: string): Recording |
   const bare = write([]);
   if (bare === null) return null;
   const steps = withPauses(bare.prepare(seed).world, run.steps);
-  const failing = (keepsTimes: boolean): Subject | null => {
+  const failing = (isExact: boolean): Subject | null => {
     const fresh = readyWorld(bare.prepare(seed));
-    const schedule = scheduleOf(fresh, nameable(fresh, steps), keepsTimes);
+    const schedule = scheduleOf(fresh, nameable(fresh, steps), isExact);
     const written = schedule && write(schedule);
     // A step may name a node that the variant has removed, which makes the schedule invalid.
     if (!written || !isViolated(runScenario(written.prepare(seed)).violation)) return null;
     return written.text.length > LONGEST_TEXT ? null : written;
   };
   const scheduled = failing(false);
-  // Random draws depend on the time, so a run may need a fault to end just when it did.
-  const punctual = scheduled === null && failing(true);
-  if (punctual) return recordWholeRun(punctual, seed);
+  // Random draws depend on the time, and lies on the numbers of requests.
+  const exact = scheduled === null && failing(true);
+  if (exact) return recordWholeRun(exact, seed);
   if (scheduled === null) return null;
   const { text, file } = scheduled;
   const about = { engine: packageVersion(), file, text, mutants: subject.scenario.mutants };

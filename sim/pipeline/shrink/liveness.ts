@@ -7,7 +7,7 @@ import { skippingUnlisted } from '../narrowed.ts';
 import { catalogue as builtIn } from '../../load/registry/index.ts';
 import { hasRandomByzantineFaults, nodeKindOf, removing, setting } from '../../scenario/index.ts';
 import type { Edit } from '../../scenario/index.ts';
-import { isSameKind, resolvedFault } from '../../search/shrink/index.ts';
+import { isSameKind, resolvedFault, withRequestNumber } from '../../search/shrink/index.ts';
 import { followSteps, type Step } from '../../trace/index.ts';
 import { shrinkRequestOf, type Failure } from '../failure.ts';
 import { Notes } from '../save/event-labels.ts';
@@ -123,8 +123,9 @@ function replay({ subject, seed, steps: given }: Failure): { steps: Step[]; worl
     afterEvent() {},
     onFault(done) {
       const step = steps.pop() as Step;
+      const resolved = resolvedFault(step.fault as FaultAction, withRequestNumber(world, done));
       // The end of a fault that lasts `forUs` is a step of its own.
-      const { forUs: _, ...fault } = resolvedFault(step.fault as FaultAction, done);
+      const { forUs: _, ...fault } = resolved;
       if (!('skipped' in done)) steps.push({ ...step, fault });
     },
   };

@@ -87,9 +87,12 @@ function byEvents(run: Failure, isOutOfTime: () => boolean): ShrunkWitness | nul
   const written = (variant: Variant, all: readonly Step[], isMinimal: boolean) => {
     // A schedule can name only the oldest of several equal messages.
     const nameable = all.map((step) => ({ ...step, nth: 0 }));
-    const world = makeWorld(variant);
-    const schedule = world && scheduleOf(world, nameable);
-    return schedule && asSchedule(run, variant, schedule, isMinimal);
+    const inForm = (isExact: boolean) => {
+      const world = makeWorld(variant);
+      const schedule = world && scheduleOf(world, nameable, isExact);
+      return schedule && asSchedule(run, variant, schedule, isMinimal);
+    };
+    return inForm(false) ?? inForm(true);
   };
   return (
     (shrunk && written(shrunk.variant, shrunk.steps, shrunk.isMinimal)) ??

@@ -21,12 +21,16 @@ interface Unsent extends Answer {
 }
 
 export class ScriptedRequests {
-  /** By sequence number, which is the event of the request's fault. */
+  /** By sequence number. */
   private readonly requests = new Map<number, ScriptedRequest>();
   private readonly unsent: Unsent[] = [];
 
-  onRequest({ eventIndex }: World, node: string, command: Command): void {
-    this.requests.set(eventIndex, { node, command: brief(describeCommand(command)), answers: [] });
+  onRequest({ lastScripted }: World, node: string, command: Command): void {
+    this.requests.set(lastScripted, {
+      node,
+      command: brief(describeCommand(command)),
+      answers: [],
+    });
   }
 
   onAnswer(world: World, node: number, answer: Answer): void {

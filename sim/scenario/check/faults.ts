@@ -111,11 +111,9 @@ function commandOf(item: object | string | null, names?: Names): ScriptCommand |
     const isRequest = typeof step === 'object' && step.type === 'fault';
     return isRequest && step.fault.kind === 'request' ? step.fault.command : null;
   }
-  const { request } = (item ?? {}) as {
-    readonly request?: { node: string; type: string; in_history?: string };
-  };
+  const { request } = (item ?? {}) as { readonly request?: ScriptCommand };
   if (request === undefined) return null;
-  const { node: _node, in_history: _isInHistory, ...command } = request;
+  const { node: _node, in_history: _h, request_number: _n, in_flight: _f, ...command } = request;
   return command;
 }
 

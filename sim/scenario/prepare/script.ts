@@ -16,6 +16,7 @@ import {
   type World,
 } from '../../engine/index.ts';
 import { awaitCondition, holds, type Condition, type Fault } from '../../faults/index.ts';
+import type { RequestFault } from '../../faults/index.ts';
 import { formatDuration } from '../../support/values/index.ts';
 import type { ScriptStep } from '../schema/script-grammar.ts';
 import { nearest } from '../suggest.ts';
@@ -149,8 +150,14 @@ function performAfterLeases(world: World, event: PendingEvent): void {
 function performNow(world: World, fault: Fault): string | null {
   const timer = fault.kind === 'expire' ? `${fault.node} ${fault.timer}` : null;
   if (timer !== null && findPending(world, timer) === null) return notPending(world, timer);
+  if (fault.kind === 'request') return sendRequest(world, fault);
   world.perform(world.scheduleFault(world.now, fault));
-  if (fault.kind !== 'request' || world.violation !== null) return null;
+  return null;
+}
+
+function sendRequest(world: World, { isInFlight, ...fault }: RequestFault): null {
+  world.perform(world.scheduleFault(world.now, fault));
+  if (isInFlight === true || world.violation !== null) return null;
   // A scheduled request reaches the node immediately. A node that is down never sees it.
   const request = findPending(world, `${fault.node}<-script ${fault.command.type}`);
   if (request !== null) performAfterLeases(world, request);

@@ -99,7 +99,8 @@ function parseEvent(
     return 'expected a node and a timer, as in "fire n1 election"; for a message, use deliver';
   }
   if (actors.length > 2) return 'expected one receiver and one sender, as in n2<-n1';
-  for (const actor of actors) {
+  // A scripted request comes from no actor.
+  for (const actor of actors[1] === 'script' ? actors.slice(0, 1) : actors) {
     const problem = actorProblem(actor, names);
     if (problem !== null) return problem;
   }

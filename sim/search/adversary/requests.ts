@@ -9,7 +9,8 @@ export function ask(position: Position, nodes: readonly number[]): void {
   const model = position.knowledge.dice.anyOf(origin.commands);
   if (model === undefined) return;
   const value = origin.scope.operations - left.requests + 1;
-  const command = model.type === 'put' ? { value, ...model } : model;
+  // A digest depends on the order of the fields, and a schedule has the type first.
+  const command = model.type === 'put' ? { ...model, value: model['value'] ?? value } : model;
   for (const node of nodes) if (left.requests > 0) position.request(node, command);
 }
 

@@ -49,6 +49,7 @@ export class LightWorld implements WorldView {
   lastFaultAt: number;
   /** As the engine counts: a sync is an event, and a step of a Byzantine node is none. */
   eventIndex: number;
+  lastScripted: number;
   /** The node whose message is being delivered, or -1. */
   sender = -1;
   /** Handlers append to it. The caller takes out what it delivers or holds back. */
@@ -69,7 +70,7 @@ export class LightWorld implements WorldView {
 
   constructor(origin: Origin, parent: LightWorld | null = null) {
     const { world, liars } = origin;
-    const { now, lastFaultAt, eventIndex, draws, network } = parent ?? world;
+    const { now, lastFaultAt, eventIndex, lastScripted, draws, network } = parent ?? world;
     const { nodes, messages } = parent ?? origin;
     this.origin = origin;
     this.protocol = uncheckedOf(world.protocol);
@@ -87,6 +88,7 @@ export class LightWorld implements WorldView {
     this.now = now;
     this.lastFaultAt = lastFaultAt;
     this.eventIndex = eventIndex;
+    this.lastScripted = lastScripted;
     this.messages = messages.slice();
     this.syncs = parent?.syncs ?? [];
     this.left = parent === null ? origin.budgets() : { ...parent.left };
@@ -276,7 +278,8 @@ export class LightWorld implements WorldView {
 
   private requestOf(command: ScriptedCommand): Request {
     const client = 'script';
-    const sequence = this.eventIndex;
+    const sequence = Math.max(this.eventIndex, this.lastScripted + 1);
+    this.lastScripted = sequence;
     if (this.protocol.signsRequests !== true) return { client, sequence, command, attempt: 1 };
     const signature = signAs(this.origin.world, client, { client, sequence, command });
     this.signed?.add(signature.tag);

@@ -57,11 +57,11 @@ function isConfirmed(world: World, node: number, command: Command, unaware: numb
     isInHistory: true,
   };
   world.perform(world.scheduleFault(world.now, request));
-  const sequence = world.eventIndex;
+  const { lastScripted: sequence, eventIndex: sent } = world;
   const answer = () => world.nodes[node]?.scriptAnswers?.find((one) => one.sequence === sequence);
   let left = EVENTS_EACH * world.nodes.length;
   takeSteps(world.protocol, () => {
-    const event = world.violation === null ? firstDue(world, sequence, node, unaware) : null;
+    const event = world.violation === null ? firstDue(world, sent, node, unaware) : null;
     if (event === null) return false;
     world.perform(overdueBefore(world, event) ?? event);
     return --left > 0 && answer() === undefined;

@@ -1,6 +1,7 @@
 /** The shrinker: reduces a failing run to the few events that matter. */
 export { rangesToRemove } from './delta.ts';
 export { fewer } from './fewer.ts';
+export { withRequestNumber } from './note.ts';
 export { resolvedFault } from './passes/world.ts';
 export { polish } from './polish.ts';
 export { recordSteps } from './record.ts';

@@ -19,7 +19,7 @@ export function performNoted(world: World, move: Move, shownBy?: ShownBy): Move 
   world.observer = {
     afterEvent() {},
     onFault(action) {
-      done = action;
+      done = withRequestNumber(world, action);
     },
   };
   const sinceCause = world.counters.events - event.cause;
@@ -35,6 +35,12 @@ export function performNoted(world: World, move: Move, shownBy?: ShownBy): Move 
   world.observer = null;
   const isIdle = shownBy !== undefined && ROUTINE.includes(kind) && shown() === before;
   return { ...noted, epoch: epochOf(world, actor), isIdle, done };
+}
+
+/** Lies quote requests, so each must keep its number when earlier events are removed. */
+export function withRequestNumber(world: World, done: FaultAction): FaultAction {
+  const isQuoted = done.kind === 'request' && world.adversary !== null;
+  return isQuoted ? { ...done, sequence: world.lastScripted } : done;
 }
 
 function epochOf(world: World, actor: number): number {

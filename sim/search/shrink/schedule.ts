@@ -16,15 +16,18 @@ import { formatDuration } from '../../support/values/index.ts';
 /**
  * Performs the steps in a fresh world and gives each event its shortest unambiguous name: the stem,
  * else the label, else the identity. Null if a step has no such name, because it is one of several
- * equal messages but not the oldest. With `keepsTimes`, a fault that was due later keeps its time.
+ * equal messages but not the oldest.
+ *
+ * The plain form is easier to read, but its run may differ. In the exact form, a fault that was due
+ * later keeps its time, and a scripted request keeps its number and the step that sends it.
  */
 export function scheduleOf(
   world: World,
   steps: readonly Step[],
-  keepsTimes = false,
+  isExact = false,
 ): readonly WrittenStep[] | null {
   const written: WrittenStep[] = [];
-  for (const step of steps) {
+  for (const [i, step] of steps.entries()) {
     if (world.violation !== null) break;
     world.next();
     const { fault, identity, nth, notBefore = 0 } = step;
@@ -35,24 +38,34 @@ export function scheduleOf(
     if (fault !== undefined) {
       const line = faultLine(world, fault as Fault);
       if (line === null) return null;
-      if (keepsTimes && event !== null && event.at > world.now)
+      if (isExact && event !== null && event.at > world.now)
         written.push(`skip ${formatDuration(event.at - world.now)}`);
-      // A scripted request is written when it arrives, because a schedule delivers it at once.
+      // The plain form has a request where it arrives, because a schedule delivers it at once.
       if (fault.kind !== 'request') written.push(line);
+      else if (isExact) written.push(writeFault({ ...(fault as RequestFault), isInFlight: true }));
       world.perform(event ?? world.scheduleFault(world.now, fault));
     } else if (event === null) {
       return null;
     } else {
-      const line = isHandedOver(event) ? requestLine(world, event) : stepName(world, event);
+      const line =
+        !isExact && isHandedOver(event) ? requestLine(world, event) : stepName(world, event);
       if (line === null) return null;
-      written.push(line);
+      if (isExact && notBefore === 0 && arrivesAtOnce(world, event)) {
+        written.splice(-1, 1, writeFault(steps[i - 1]?.fault as Fault));
+      } else written.push(line);
       world.perform(event);
     }
   }
   return written;
 }
 
-/** The scripted requests that `scheduleOf` omits because they have not arrived yet. */
+/** Whether the step before has sent this request, and a plain `request` would deliver it too. */
+function arrivesAtOnce(world: World, event: PendingEvent): boolean {
+  if (!isHandedOver(event) || event.cause !== world.eventIndex) return false;
+  return findPending(world, eventStem(world, event)) === event;
+}
+
+/** The scripted requests that the plain form omits because they have not arrived yet. */
 export function requestsInFlight(world: World): WrittenStep[] {
   const requests: PendingEvent[] = [];
   world.schedule.each((event) => {

@@ -52,6 +52,7 @@ export function resolved(move: Move): Move {
 }
 
 export function resolvedFault(action: FaultAction, done: FaultAction): FaultAction {
+  if (action.kind === 'request') return done;
   const fields = Object.keys(action).map((field) => [field, done[field] ?? action[field]]);
   return done.kind === action.kind ? (Object.fromEntries(fields) as FaultAction) : done;
 }

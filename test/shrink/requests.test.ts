@@ -1,0 +1,62 @@
+/** A scripted request keeps its name through a shrink, and in the scenario that is saved. */
+import { assert, expect, test } from 'vitest';
+import { catalogue } from '../../sim/load/registry/index.ts';
+import { openAsWritten } from '../../sim/load/run/index.ts';
+import { failureOf, minimize, recordFailure, searchOf } from '../../sim/pipeline/index.ts';
+import { explore } from '../../sim/search/index.ts';
+import { runScenario } from '../../sim/trace/index.ts';
+import { slow } from '../helpers/slow.ts';
+import { opened, recorded } from '../viewer/examples.ts';
+
+const put = (fields = '') => `{ request: { node: n1, type: put, key: x, value: 1${fields} } }`;
+
+async function arrivalsOf(...steps: string[]): Promise<string[]> {
+  const text = `protocol: pbft
+cluster_config: { nodes: 4 }
+schedule: [${steps.join(', ')}]
+after_schedule: stop`;
+  const store = opened(await recorded(text, '1'));
+  const arrivals = store.slice(0, store.count).filter(({ kind }) => kind === 'request');
+  return arrivals.map(({ index, words }) => `${index} ${words?.split(' ')[0]}`);
+}
+
+test('a request has the number of its event or a stated one, and numbers only grow', async () => {
+  expect(await arrivalsOf(put(), put())).toEqual(['1 seq=0', '3 seq=2']);
+  const stated = put(', request_number: 40');
+  expect(await arrivalsOf(stated, put(), stated)).toEqual(['1 seq=40', '3 seq=41', '5 seq=42']);
+});
+
+test('a request in flight arrives only by its step', async () => {
+  const sent = put(', in_flight: true');
+  expect(await arrivalsOf(sent, 'crash n2')).toEqual([]);
+  expect(await arrivalsOf(sent, 'crash n2', 'deliver n1<-script put')).toEqual(['2 seq=0']);
+});
+
+slow.each(['pbft-cert-ignores-digest', 'pbft-preprepare-twice', 'pbft-null-digest'])(
+  'each failure of %s has a scenario that reproduces it (seeds 1 to 3)',
+  async (mutant) => {
+    const text = `protocol: pbft
+options: { checkpoint_interval: 2, max_batch: 1 }
+cluster_config: { nodes: 4 }
+disk: { sync_ms: 0 }
+network_assumptions: { byzantine: [n1] }
+mutants: [${mutant}]`;
+    const searched = await openAsWritten(text, 'pbft.yaml', catalogue);
+    assert(searched.ok);
+    let hasKeptNumber = false;
+    for (const seed of ['1', '2', '3']) {
+      const { found } = explore(searchOf(searched.open, { seed }), { runs: 2000 });
+      assert(found !== null);
+      const kept = recordFailure(await minimize(failureOf(searched.open, found), {}));
+      assert(kept?.hasSchedule === true, `seed ${seed} has a scenario`);
+      hasKeptNumber ||= kept.trace.events.some(
+        ({ index, fault }) => Number(fault?.['sequence']) > index,
+      );
+      const saved = await openAsWritten(kept.text, 'saved.yaml', catalogue);
+      assert(saved.ok);
+      const { violation } = runScenario(saved.open.prepare(kept.trace.header.seed));
+      expect(violation?.invariant).toBe(found.violation.invariant);
+    }
+    expect(hasKeptNumber, 'events before a quoted request were removed').toBe(true);
+  },
+);
