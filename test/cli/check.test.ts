@@ -96,7 +96,9 @@ test('the HTML report is self-contained and escapes text', async () => {
   expect(page).toContain('&lt;b&gt;');
   expect(page).not.toContain('<b>');
   expect(page).not.toMatch(/https?:|src=|<link|@import|url\(/);
-  expect(page.match(/class="conflict"/g)?.length).toBeGreaterThanOrEqual(2);
+  expect(page.match(/class="conflict"/g)?.length).toBeGreaterThanOrEqual(3);
+  expect(page).toContain('outcome unknown');
+  expect((await cli(['check', '-'], { input })).out).toContain('add --html');
   expect(page).toContain('prefers-color-scheme:dark');
 });
 

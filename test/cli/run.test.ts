@@ -316,7 +316,9 @@ describe('with many seeds', () => {
 
   slow('the violations of each invariant are counted, with their seeds', async () => {
     const { code, out } = await cli([unreliable, '--runs', '12']);
-    expect(out).toContain('raft/leader-completeness is violated in 2 runs: seeds 50, 56');
+    expect(out).toContain(
+      'raft/leader-completeness is violated in 2 runs, as the scenario expects: seeds 50, 56',
+    );
     expect(out).toContain(`${unreliable} --seed 50`);
     expect(code).toBe(0);
   });

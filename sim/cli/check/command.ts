@@ -61,6 +61,11 @@ export function checkCommand(
   if (flags.html !== undefined && first !== undefined) {
     writeWhole(flags.html, pageOf(first), files);
   }
+  const refuted = checked.find(({ result }) => result.counterexample !== undefined);
+  if (refuted !== undefined && flags.html === undefined && flags.json !== true) {
+    const alone = files.length > 1 ? `check ${refuted.file} alone, and ` : '';
+    io.print(`\n  To see the operations on a timeline, ${alone}add --html history.html\n`);
+  }
   if (problems.length > 0) throw new UsageError(problems.join('\n'));
   const verdicts = checked.map(({ result }) => result.verdict);
   if (verdicts.includes('invalid')) return ExitCode.violated;

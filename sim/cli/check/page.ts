@@ -9,6 +9,10 @@ import { spanOf } from './span.ts';
 /** At most this many operations outside the conflict are shown. */
 const mostContext = 400;
 
+const LEGEND = `<div class="timeline legend" role="group" aria-label="legend">
+<div class="conflict">cannot be explained</div><div class="ok">succeeded</div>
+<div class="info">outcome unknown</div><div class="fail">failed</div></div>`;
+
 /** Highlights the conflicting operations, and collapses the others. */
 export function pageOf(checked: Checked): string {
   const { file, modelName, consistency, result, read } = checked;
@@ -48,7 +52,7 @@ ${masthead('history')}
 ${escapeHtml(result.algorithm)},
 ${result.configurations} configurations.${escapeHtml(exhausted)}</p>
 ${shown.length === 0 ? '' : `<h2>Why the history is invalid</h2>\n<ol>${sentences.join('')}</ol>`}
-${shown.length === 0 ? '' : timeline(shown, conflict, checked)}
+${shown.length === 0 ? '' : timeline(shown, conflict, checked) + LEGEND}
 ${context.length === 0 ? '' : details(folded, timeline(context, conflict, checked))}
 </main>
 </html>
@@ -125,4 +129,5 @@ h1 span{border:2px solid;border-radius:.4rem;padding:0 .5rem}
 .timeline .info{background:var(--tint-warn);border-style:dashed}
 .timeline .fail{opacity:.6;text-decoration:line-through}
 .timeline .conflict{background:var(--tint-bad);border:2px solid var(--bad);font-weight:600}
+.timeline.legend{display:flex;flex-wrap:wrap;gap:.4rem}
 summary{cursor:pointer;margin-top:1rem}`;

@@ -94,7 +94,8 @@ function pointText(
       ? `    seed ${seeds[0]}: ${firstWrongStepLine(firstWrongStep)}\n`
       : '';
     const notes = step + (trace ? `    trace: ${trace}\n` : '') + rareText(needs, session);
-    return `  ${sign} ${invariant} is violated in ${count(runs, 'run')}: ${which}\n${notes}`;
+    const how = `in ${count(runs, 'run')}${expected ? ', as the scenario expects' : ''}`;
+    return `  ${sign} ${invariant} is violated ${how}: ${which}\n${notes}`;
   });
   for (const { invariant } of verdict.failures) {
     if (violations.some((one) => one.invariant === invariant)) continue;
