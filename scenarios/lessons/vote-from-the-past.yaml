@@ -68,4 +68,6 @@ lesson:
     mutant: stale-vote-reply
     goal: raft/election-safety
     max_actions: 7
-    hint: 'Cut n1 from n3. While a vote for n1 is on its way, bring both to term 2.'
+    hint: >-
+      Cut n1 from n3, time out n1, step once, and hold the vote. Time out n3 twice, and step until it
+      leads. Time out n1, and deliver the vote.

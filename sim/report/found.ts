@@ -86,13 +86,17 @@ export function toldJson({ told }: Reported, paths: ArtifactPaths | null) {
   };
 }
 
+/** The harsh behaviours of the machine that the failure needs, for the terminal and the page. */
+export function needLines({ machine, shrunk, hasLongerWithLess }: Reported): string[] {
+  // A shrink that was cut short has not tried to remove every behaviour.
+  const isOpen = shrunk?.isMinimal === false || hasLongerWithLess === true;
+  return [...new Set(machine.map((need) => `${isOpen ? 'May need' : 'Needs'} ${need}`))];
+}
+
 /** How it was found and shrunk. */
 export function shrinkText(reported: Reported, style: Style): string {
   const { found, kept, lengths, tunedOptions, told, regressionFile } = reported;
   const { isVerbose = false } = style;
-  // A shrink that was cut short has not tried to remove every behaviour.
-  const isOpen = reported.shrunk?.isMinimal === false || reported.hasLongerWithLess === true;
-  const needs = isOpen ? 'May need' : 'Needs';
   const strategy = isVerbose ? ` (strategy: ${found?.arm})` : '';
   const sentences = [
     found &&
@@ -108,7 +112,7 @@ export function shrinkText(reported: Reported, style: Style): string {
       lengths.length > 1 &&
       `Lengths of ${lengths.length} violations: ${lengths.join(' ')}`,
     kept?.hasSchedule === false && 'No .yaml saved: only the trace reproduces this run',
-    ...new Set(reported.machine.map((need) => `${needs} ${need}`)),
+    ...needLines(reported),
     reported.passesWithMoreTime === true &&
       'The run passes with more time: set `recoveryTime` (in a scenario: `recovery_time`)',
     kept === null &&

@@ -4,7 +4,7 @@ export { causeText, type Cause } from './failure.ts';
 export { whyText } from './why.ts';
 export { acceptTextOf, layOutFailure, type FailureParts } from './layout.ts';
 export { foundAgainText, keptText, recheckCommand } from './found.ts';
-export { shrinkProgressText, shrinkText, toldJson, toldStory } from './found.ts';
+export { shrinkProgressText, needLines, shrinkText, toldJson, toldStory } from './found.ts';
 export type { ArtifactPaths, Told, Reported, ShrinkProgress } from './found.ts';
 export { junitText, type TestCase } from './junit.ts';
 export { pageStory, writeHtmlReport } from './html-report.ts';

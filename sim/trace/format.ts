@@ -226,6 +226,8 @@ const storySchema = z.object({
   ending: storyLineSchema,
   /** Names that are not capitalized at the start of a line. */
   nodeIds: z.array(z.string()).readonly(),
+  /** Sentences on the harsh behaviours of the machine that the failure needs. */
+  needs: z.array(z.string()).readonly().exactOptional(),
 });
 
 const savedBySchema = z.object({

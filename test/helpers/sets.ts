@@ -74,6 +74,7 @@ export const RELEASE: readonly string[] = [
   'servers/adapters.outside.ts',
   'servers/databases.outside.ts',
   'stand-ins/deadlines.outside.ts',
+  'viewer/firefox.outside.ts',
   // The galleries.
   'credited/',
   'gallery.outside.ts',
@@ -94,6 +95,7 @@ export const RELEASE: readonly string[] = [
   'sql/guide.outside.ts',
   'try/try.outside.ts',
   'viewer/course.outside.ts',
+  'viewer/show-me.outside.ts',
 ];
 
 /** `.ci/run` keeps the slow and outside tests of these on Node 20. Entries are below `test/`. */

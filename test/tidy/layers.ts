@@ -213,11 +213,18 @@ export const layers: readonly Layer[] = [
     folder: 'sim/report/viewer',
     may: [
       ...sim('run registry compiled scenario search shrink story faults trace engine package io'),
-      ...sim('reasons values look'),
+      ...sim('reasons values suggest look'),
       'protocols',
       'invariants',
     ],
-    packages: ['preact', '@preact/signals', '@observablehq/plot', '@msgpack/msgpack', 'zod'],
+    packages: [
+      'preact',
+      '@preact/signals',
+      '@observablehq/plot',
+      '@msgpack/msgpack',
+      'zod',
+      'escape-string-regexp',
+    ],
   },
   {
     folder: 'sim/report',

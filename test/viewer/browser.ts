@@ -1,6 +1,12 @@
-/** Launches a real Chromium for the tests, if one is installed, and opens pages in it. */
+/** Launches a real browser for the tests, if one is installed, and opens pages in it. */
 import { existsSync } from 'node:fs';
-import { chromium, type Browser, type BrowserContextOptions, type Page } from 'playwright-core';
+import {
+  chromium,
+  firefox,
+  type Browser,
+  type BrowserContextOptions,
+  type Page,
+} from 'playwright-core';
 
 const places = ['/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome'].concat(
   '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
@@ -33,6 +39,23 @@ export function launch(): Promise<Browser> {
   });
 }
 
+export const FIREFOX = '/usr/bin/firefox-esr';
+
+/** Debian's Firefox, which Playwright drives by WebDriver BiDi. It makes no request of its own. */
+export function launchFirefox(): Promise<Browser> {
+  const unused = `app.update.enabled app.normandy.enabled extensions.update.enabled
+    extensions.getAddons.cache.enabled extensions.systemAddon.update.enabled browser.search.update
+    browser.region.update.enabled media.gmp-manager.updateEnabled toolkit.telemetry.enabled
+    datareporting.healthreport.uploadEnabled network.captive-portal-service.enabled
+    network.connectivity-service.enabled dom.push.connection.enabled`.split(/\s+/);
+  const firefoxUserPrefs = {
+    ...Object.fromEntries(unused.map((name) => [name, false])),
+    'network.dns.disabled': true,
+    'ui.prefersReducedMotion': 1,
+  };
+  return firefox.launch({ channel: 'moz-firefox', executablePath: FIREFOX, firefoxUserPrefs });
+}
+
 /** Opens a page, and collects its errors and its network requests for the test. */
 export async function openPage(
   browser: Browser,
@@ -51,4 +74,11 @@ export async function openPage(
   await page.goto(url);
   await page.waitForSelector('h1');
   return { page, complaints };
+}
+
+/** Waits for the answer to the filter or to `until`, and returns the count of the rows. */
+export async function searched(page: Page): Promise<string> {
+  await page.waitForFunction(`![...document.querySelectorAll('.count, .notice')]
+    .some((one) => /^(?:searching|reading) …/.test(one.textContent))`);
+  return page.innerText('.count');
 }

@@ -5,11 +5,11 @@ import { answer } from '../../sim/report/viewer/fork/fork.ts';
 import { align, follow } from '../../sim/report/viewer/model/align.ts';
 import { arrowsIn, sentBy } from '../../sim/report/viewer/model/arrows.ts';
 import { Effects, whyViolated } from '../../sim/report/viewer/model/causes.ts';
-import { filterRows, parseFilter } from '../../sim/report/viewer/model/filter.ts';
+import { openingLine } from '../../sim/report/viewer/model/opening.ts';
 import { pendingAfter } from '../../sim/report/viewer/model/pending.ts';
 import { formatHash, parseHash } from '../../sim/report/viewer/model/permalink.ts';
-import { runUntil } from '../../sim/report/viewer/model/predicate.ts';
-import { changesOf, treeOf } from '../../sim/report/viewer/model/state-diff.ts';
+import { changesOf } from '../../sim/report/viewer/model/state-diff.ts';
+import { treeOf } from '../../sim/report/viewer/model/state-tree.ts';
 import { States } from '../../sim/report/viewer/model/states.ts';
 import { openStore } from '../../sim/report/viewer/model/store.ts';
 import { writeOf } from '../../sim/report/viewer/model/writes.ts';
@@ -103,25 +103,6 @@ test('a crashed node has a span without a state', () => {
   expect(statuses).toContain('down');
 });
 
-test('filters hide events that do not match, and report invalid terms', () => {
-  const count = (text: string) => filterRows(store, text)?.length;
-  const { events } = trace;
-  expect(filterRows(store, ' ')).toBeNull();
-  expect(count('node:n3')).toBe(events.filter(({ actor }) => actor === 2).length);
-  expect(count('type:AppendEntries node:n3 term>1')).toBe(
-    events.filter(({ actor, stem, payload }) => {
-      const { term } = (payload ?? {}) as { term?: number };
-      return actor === 2 && stem.split(' ')[1]?.startsWith('AppendEntries') && (term ?? 0) > 1;
-    }).length,
-  );
-  expect(count('kind:fault')).toBe(2);
-  expect(count('-kind:fault')).toBe(events.length - 2);
-  expect(count('step:10..19 at>0')).toBe(10);
-  expect(count('"forUs=2000000"')).toBe(1);
-  expect(count('/fault (partition|end)/')).toBe(2);
-  expect(parseFilter('colour:red /(/ node:n1').problems).toHaveLength(2);
-});
-
 test('the last write of a field is the event whose patches touched it', () => {
   const states = new States(store);
   const node = 0;
@@ -135,21 +116,6 @@ test('the last write of a field is the event whose patches touched it', () => {
   expect(writeOf(store, 5, -1, node, path)).toBeNull();
 });
 
-test('"run until" stops where its predicate becomes true', () => {
-  const states = new States(store);
-  const found = runUntil(store, states, -1, 'commitIndex >= 5') as number;
-  const most = (index: number) =>
-    Math.max(
-      ...states.at(index).map(({ state }) => (state as { commitIndex: number }).commitIndex),
-    );
-  expect([most(found - 1) < 5, most(found) >= 5]).toEqual([true, true]);
-  const leader = runUntil(store, states, -1, 'n1.role = leader');
-  expect(leader).toBe(store.summary.elections[0]);
-  expect(runUntil(store, states, -1, 'n1.role = emperor')).toBeNull();
-  expect(runUntil(store, states, -1, 'when pigs fly')).toContain('invalid condition');
-  expect(runUntil(figure8, new States(figure8), 0, 'violation')).toBe(34);
-});
-
 test('what an event changed is listed, and marked in the tree of the state', () => {
   const states = new States(figure8);
   const changes = changesOf(figure8, states, 0);
@@ -159,12 +125,45 @@ test('what an event changed is listed, and marked in the tree of the state', () 
     'n1 role',
     'n1 votesGranted[0]',
   ]);
-  const changed = new Set(['state.votesGranted[0]', 'state.role']);
-  const lines = treeOf(states.at(0)[0]?.state, changed).filter(({ isChanged }) => isChanged);
+  const changed = changes.slice(2).map(({ path }) => path);
+  const tree = treeOf(states.at(0)[0]?.state, changed, new Map());
+  const lines = tree.filter(({ isChanged }) => isChanged);
   expect(lines.map(({ name, value }) => [name, value])).toEqual([
     ['role', '"candidate"'],
     ['votesGranted', '["n1"]'],
   ]);
+});
+
+test('a long log is folded but for its changes, and opens on demand', () => {
+  const states = new States(store);
+  const index = trace.events.findLastIndex(({ words }) => words?.includes('+1'));
+  const state = states.at(index)[store.event(index).actor]?.state;
+  const changed = changesOf(store, states, index).map(({ path }) => path);
+  const entriesOf = (paths: typeof changed, opened = new Map()) =>
+    treeOf(state, paths, opened).filter(({ path }) => path[2] === 'entries' && path.length === 4);
+  const names = treeOf(state, [], new Map()).map(({ name }) => name);
+  expect(names.indexOf('role')).toBeLessThan(names.indexOf('log'));
+  expect(entriesOf([])).toEqual([]);
+  expect(entriesOf(changed)).toMatchObject([{ isChanged: true }]);
+  expect(entriesOf([], new Map([['state.log.entries', true]])).length).toBeGreaterThan(100);
+  expect(entriesOf(changed, new Map([['state.log', false]]))).toEqual([]);
+});
+
+test("a failure's page opens at its first wrong step, or else at its last fact", () => {
+  const run = { store: figure8, states: new States(figure8) };
+  const stepOf = (...marks: ('fact' | 'wrong-step' | null)[]) => {
+    const lines = marks.map((mark, event) => ({
+      at: 0,
+      event,
+      text: '',
+      details: [],
+      ...(mark && { mark }),
+    }));
+    return openingLine(run, lines, false)?.event;
+  };
+  expect(stepOf('fact', 'fact', null)).toBe(1);
+  expect(stepOf(null, 'wrong-step', 'fact')).toBe(1);
+  expect(stepOf(null, null), 'it stays at the violation').toBeUndefined();
 });
 
 test('a pending event happens later, or stays in flight', () => {

@@ -28,6 +28,7 @@ import {
   storyFor,
   reportsBeside,
   saveWriteUp,
+  needLines,
   shrinkText,
   writeHtmlReport,
   writeUp,
@@ -153,7 +154,9 @@ export function shrunkArtifacts(
     accepting: acceptTextOf([saved], style),
     ...(saved.shrunk && { shrinking: shrinkText(kept === saved.kept ? timed : saved, style) }),
   };
-  return { ...kept, storyData, writeUp: writeUp(kept.trace, storyData, remarks) };
+  const needs = needLines(saved);
+  const story = storyData && { ...storyData, ...(needs.length > 0 && { needs }) };
+  return { ...kept, storyData: story, writeUp: writeUp(kept.trace, storyData, remarks) };
 }
 
 /** A shrunk failure with its files and the data for its report. */

@@ -143,7 +143,11 @@ function closingLines({ violation, harm }: Failure, now: number, laterEvents: nu
   const later = laterEvents > 0 ? `, ${count(laterEvents, 'event')} later` : '';
   const line =
     harm?.isLasting === true
-      ? { at: harm.at, text: `the check \`finally\` now fails as it does at the end${later}` }
+      ? {
+          at: harm.at,
+          event: harm.last,
+          text: `the check \`finally\` now fails as it does at the end${later}`,
+        }
       : { at: now, text: `the check \`finally\` still fails after a wait of ${ms(now - at)}` };
   return [line, { ...recap, at: now }];
 }

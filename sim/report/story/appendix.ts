@@ -32,6 +32,6 @@ export interface Appendix {
 /** Only the story of programs has an appendix. */
 export type FullStory = StoryData & { readonly appendix?: Appendix };
 
-export function withoutAppendix({ moments, ending, nodeIds }: FullStory): StoryData {
-  return { moments, ending, nodeIds };
+export function withoutAppendix({ moments, ending, nodeIds, needs }: FullStory): StoryData {
+  return { moments, ending, nodeIds, ...(needs && { needs }) };
 }

@@ -4,7 +4,7 @@ import { masthead, sharedStyle } from '../../support/look/index.ts';
 import { livePageName, type Chapter } from './chapters.ts';
 import { hrefOf, type Played } from './lessons.ts';
 import { protocolNames } from './live/protocols.ts';
-import { doneKey, THEME_KEY } from './model/remembered.ts';
+import { doneKey, solvedKey, THEME_KEY } from './model/remembered.ts';
 import { openStore } from './model/store.ts';
 import { thumbnail } from './thumbnail.ts';
 
@@ -78,17 +78,24 @@ function closingCard(chapter: Chapter<Played>): string {
   const last = chapter.lessons.at(-1);
   if (chapter.live !== undefined) {
     const task = `Crash a server, cut a link, or break a rule of ${protocolNames[chapter.live]}.`;
-    return actionCard(livePageName(chapter), task, 'live cluster');
+    return actionCard(livePageName(chapter), task, '<span class="mark">live cluster</span>');
   }
   if (!last?.lesson.challenge) return '';
-  return actionCard(`${hrefOf(last)}#challenge`, last.lesson.challenge.say, 'challenge');
+  return actionCard(`${hrefOf(last)}#challenge`, last.lesson.challenge.say, challengeMark(last));
 }
 
-const actionCard = (href: string, task: string, kind: string): string =>
+/** The script shows it once local storage has the key. */
+const tick = (key: string, text: string): string =>
+  `<b hidden data-key="${escapeHtml(key)}">${text}</b>`;
+
+const challengeMark = ({ id }: Played): string =>
+  `<span class="mark">challenge</span>${tick(solvedKey(id), ' ✓ solved')}`;
+
+const actionCard = (href: string, task: string, facts: string): string =>
   `<li><a class="action" href="${href}">
 <h3>Break it yourself</h3>
 ${paragraph(task, 'summary')}
-<p class="facts"><span class="mark">${kind}</span></p>
+<p class="facts">${facts}</p>
 </a></li>`;
 
 /** A card must not reveal how its lesson ends. */
@@ -96,14 +103,14 @@ function card(played: Played, number: number): string {
   const { id, entry, lesson } = played;
   const minutes = lesson.minutes === null ? '' : ` · ${lesson.minutes} min`;
   const broken = lesson.broken === null ? '' : ' · broken on purpose';
-  const challenge = lesson.challenge === null ? '' : ' <span class="mark">challenge</span>';
+  const challenge = lesson.challenge === null ? '' : ` ${challengeMark(played)}`;
   const { store } = openStore(played.bytes);
   store?.scan();
-  return `<li><a href="${hrefOf(played)}" data-lesson="${escapeHtml(doneKey(id))}">
+  return `<li><a href="${hrefOf(played)}" data-lesson="${number}">
 <div class="picture">${store === null ? '' : thumbnail(store)}</div>
 <h3 dir="auto"><span>${number}</span> ${escapeHtml(lesson.title)}</h3>
 ${paragraph(entry.lesson.summary?.trim() ?? '', 'summary')}
-<p class="facts">${lesson.level}${minutes}${broken}<b hidden> · ✓ done</b>${challenge}</p>
+<p class="facts">${lesson.level}${minutes}${broken}${tick(doneKey(id), ' · ✓ done')}${challenge}</p>
 </a></li>`;
 }
 
@@ -112,8 +119,17 @@ const REMEMBER = `
 addEventListener('pageshow', () => {
   try {
     document.documentElement.dataset.theme = localStorage.getItem('${THEME_KEY}') ?? 'auto';
-    for (const link of document.querySelectorAll('[data-lesson]')) {
-      link.querySelector('b').hidden = localStorage.getItem(link.dataset.lesson) === null;
+    for (const tick of document.querySelectorAll('[data-key]')) {
+      tick.hidden = localStorage.getItem(tick.dataset.key) === null;
+    }
+    const lessons = [...document.querySelectorAll('[data-lesson]')];
+    const isDone = (link) => !link.querySelector('b').hidden;
+    const next = lessons[lessons.findLastIndex(isDone) + 1] ?? lessons.find((one) => !isDone(one));
+    const begin = document.querySelector('.begin');
+    begin.href = (next ?? lessons[0]).href;
+    if (next === undefined) begin.textContent = 'All done. Start again →';
+    else if (lessons.some(isDone)) {
+      begin.textContent = 'Go on with lesson ' + next.dataset.lesson + ' →';
     }
   } catch {}
 });

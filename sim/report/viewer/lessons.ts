@@ -109,6 +109,7 @@ export async function play(entry: LessonEntry): Promise<Played> {
     level: lesson.level,
     minutes: lesson.time === undefined ? null : Math.round(lesson.time / 60_000_000),
     broken: brokenIn(entry),
+    bugs: bugsIn(entry),
     question,
     choices: lesson.choices ?? [],
     answer: lesson.answer ?? 0,
@@ -139,10 +140,17 @@ export async function play(entry: LessonEntry): Promise<Played> {
 }
 
 /** A control is a mutant that changes the protocol without breaking it. */
-function brokenIn({ lesson, subject: { scenario, catalogue } }: LessonEntry): Broken | null {
-  const bugs = (catalogue.protocols.get(scenario.protocol)?.mutants ?? [])
-    .filter(({ id, control }) => scenario.mutants.includes(id) && !control)
-    .map(({ description }) => description);
+function bugsIn({ text, subject: { scenario, catalogue } }: LessonEntry): Record<string, string> {
+  const bugs = (catalogue.protocols.get(scenario.protocol)?.mutants ?? []).filter(
+    ({ id, control }) => !control && (scenario.mutants.includes(id) || text.includes(id)),
+  );
+  return Object.fromEntries(bugs.map(({ id, description }) => [id, description]));
+}
+
+function brokenIn(entry: LessonEntry): Broken | null {
+  const { lesson, subject } = entry;
+  const known = bugsIn(entry);
+  const bugs = subject.scenario.mutants.flatMap((id) => known[id] ?? []);
   const rule = lesson.rule?.trim() ?? null;
   return rule === null && bugs.length === 0 ? null : { rule, bugs };
 }

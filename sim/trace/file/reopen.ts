@@ -36,7 +36,12 @@ export function reopen(bytes: ByteSource, fromBytes = PAGED_FROM_BYTES): Trace |
 /** The same trace with this story in its footer, or with none. */
 export function withStory(bytes: Uint8Array, story: StoryData | null): Uint8Array {
   // A story may have further fields, such as the appendix of a story of programs.
-  const stored = story && { moments: story.moments, ending: story.ending, nodeIds: story.nodeIds };
+  const stored = story && {
+    moments: story.moments,
+    ending: story.ending,
+    nodeIds: story.nodeIds,
+    ...(story.needs && { needs: story.needs }),
+  };
   return withFooter(bytes, (footer) => {
     const { story: _, ...rest } = footer;
     return stored ? { ...rest, story: stored } : rest;

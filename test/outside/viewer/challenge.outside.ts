@@ -1,5 +1,5 @@
 /** Links and challenges in a real Chromium. The clock stays frozen: the tests move the timeline. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -11,6 +11,7 @@ import { isSoak } from '../../helpers/amount.ts';
 import { chromiumPath, launch, missing } from '../../viewer/browser.ts';
 import { goTo, layoutProblems, projectors, settled } from '../../viewer/layout.ts';
 import { hidden, PHONE } from '../../viewer/phone.ts';
+import { expectRedLampAfter } from '../../viewer/show-me.ts';
 import { SOLUTIONS } from '../../viewer/solutions.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'schism-challenge-'));
@@ -92,6 +93,7 @@ describe.skipIf(chromiumPath === null)('links and challenges', () => {
     await click(steps);
     expect(await narration()).toContain('Solved');
     expect.soft(await layoutProblems(page)).toEqual([]);
+    await expectRedLampAfter(page, 'g', 'why');
     const download = page.waitForEvent('download');
     await click('save solution');
     const solution = join(folder, 'solution.txt');
@@ -118,6 +120,57 @@ describe.skipIf(chromiumPath === null)('links and challenges', () => {
     expect(await page.locator('.indexes').count(), 'its lesson hides them').toBe(0);
     await click('the lesson');
     expect(await page.isVisible('#lesson-next')).toBe(true);
+  });
+
+  test('a challenge is solved by its hint alone, explained, and recorded', async () => {
+    const course = mkdtempSync(join(folder, 'course-'));
+    copyFileSync(fileOf('lessons/vote-from-the-past'), join(course, 'vote.yaml'));
+    expect(await cli(['view', '--lessons', course, '--html', course])).toMatchObject({ code: 0 });
+    await page.goto(pathToFileURL(join(course, 'index.html')).href);
+    await open(`${await page.evaluate<string>('document.querySelector(".begin").href')}#beat=8`);
+    await page.click('#start-challenge');
+    await page.waitForSelector('#actions-used');
+    await click('a hint');
+    expect.soft(await layoutProblems(page)).toEqual([]);
+    const hint = await page.innerText('#actions-used + span');
+    const theVote = async () => {
+      do await page.keyboard.press('m');
+      while (!(await page.innerText('.caption')).startsWith('n2 → n1 RequestVoteReply'));
+    };
+    const meanings: [RegExp, (...words: string[]) => Promise<unknown>][] = [
+      [/^cut (n\d) from (n\d)$/, (a, b) => click(`${a}, cut a link, ${b}`)],
+      [/^time out (n\d)$/, (node) => click(`${node}, time out`)],
+      [/^time out (n\d) twice$/, (node) => click(`${node}, time out, time out`)],
+      [/^step once$/, () => click('step')],
+      [
+        /^step until it leads$/,
+        async () => {
+          while (!(await page.isVisible('.node[aria-label*=leader]'))) await click('step');
+        },
+      ],
+      [/^(hold|deliver) the vote$/, (verb) => theVote().then(() => click(verb))],
+    ];
+    for (const clause of hint.toLowerCase().match(/[^,. ][^,.]*/g) ?? []) {
+      expect(await narration()).not.toContain('Solved');
+      const order = clause.replace(/^and /, '');
+      const [pattern, follow] = meanings.find(([one]) => one.test(order)) ?? [];
+      expect(follow, order).toBeDefined();
+      await follow?.(...(pattern?.exec(order)?.slice(1) ?? []));
+    }
+    expect(await narration()).toContain('Solved');
+
+    await click('why, the wrong step');
+    expect(await narration()).toMatch(/n1 is now leader.*missing rule matters/);
+    await click('back to the live cluster');
+    await page.waitForURL(/#live/);
+    await page.reload();
+    await settled(page);
+    await click('the lesson');
+    expect(await page.isVisible('#start-challenge'), 'it is back at the end').toBe(true);
+    await page.click('text=all lessons');
+    expect(await page.locator('[data-lesson]:has-text("from the past")').innerText()).toContain(
+      '✓ solved',
+    );
   });
 
   test('a challenge has its nodes, its task and its controls in view on a phone', async () => {

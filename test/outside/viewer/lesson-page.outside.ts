@@ -54,6 +54,10 @@ describe.skipIf(chromiumPath === null)('a lesson', () => {
     expect(await said(page)).toMatch(
       /commit x=1\?✗ Your guess: When index 2.*answer: When index 3/,
     );
+    const answer = await said(page);
+    await page.waitForFunction('history.state?.isAnswered');
+    await page.reload();
+    expect(await said(page), 'a reload keeps the guess').toBe(answer);
     await press(page, 'ArrowLeft');
     await page.click('text=When index 3');
     await press(page, 'ArrowRight');
@@ -89,6 +93,8 @@ describe.skipIf(chromiumPath === null)('a lesson', () => {
     expect(await page.inputValue('#scenario-text')).toMatch(/^(?!.*lesson:).*commit-old-term/s);
     await page.click('text=all lessons');
     expect(await page.locator('[data-lesson] b:visible').count()).toBe(1);
+    expect(await page.innerText('.begin')).toMatch(/^Go on with lesson [2-9]/);
+    expect(await page.getAttribute('.begin', 'href')).toContain('commit-beyond-proof');
     expect(complaints).toEqual([]);
     await page.close();
   });
@@ -105,6 +111,8 @@ describe.skipIf(chromiumPath === null)('a lesson', () => {
     await page.click('.action:has-text("former leader")');
     await page.waitForSelector('#actions-used');
     await page.goto(`${pathToFileURL(join(folder, 'lessons-intro-commit.html')).href}#beat=17`);
+    await page.click('[aria-label*="Break a rule"]');
+    await page.waitForSelector('.rule-line:has-text("Broken on purpose. The bug:")');
     await page.click('#start-live');
     await page.waitForSelector('[aria-label="break it"]');
     await page.click('[rel=next]');

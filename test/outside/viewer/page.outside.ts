@@ -7,8 +7,9 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { pageOf, embedded } from '../../../sim/report/viewer/html.ts';
 import { cli } from '../../cli/harness.ts';
-import { chromiumPath, launch, missing, openPage } from '../../viewer/browser.ts';
+import { chromiumPath, launch, missing, openPage, searched } from '../../viewer/browser.ts';
 import { recorded, scenarioText } from '../../viewer/examples.ts';
+import { hidden } from '../../viewer/phone.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'schism-viewer-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -78,6 +79,8 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     await page.click('.facts button >> nth=0');
     expect(await step(page)).toBe(26);
     await page.click('#tab-why');
+    expect(await page.textContent('#panel h3')).toBe('What led to step 26');
+    await page.click('text=What led to the violation?');
     const chain = page.locator('.chain li');
     const length = await chain.count();
     expect(length).toBeGreaterThan(5);
@@ -152,7 +155,7 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     await page.mouse.move(strip.x + 400, strip.y + 30, { steps: 4 });
     await page.mouse.up();
     expect(await page.inputValue('#filter')).toMatch(/^step:\d+\.\.\d+$/);
-    expect(await page.textContent('.count')).toMatch(/^[\d,]+ of 3,554 events$/);
+    expect(await searched(page)).toMatch(/^[\d,]+ of 3,554 events$/);
     await page.close();
   });
 
@@ -160,7 +163,7 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     const { page, complaints } = await open(written('link', [quiet]));
     await page.keyboard.press('/');
     await page.fill('#filter', 'node:n3 type:RequestVote');
-    const count = await page.textContent('.count');
+    const count = await searched(page);
     expect(count).toMatch(/^\d+ of 3,554 events$/);
     await page.focus('[role=grid]');
     await page.keyboard.press('Home');
@@ -172,7 +175,7 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     const address = page.url();
     const other = await open(address);
     expect(await step(other.page)).toBe(at);
-    expect(await other.page.textContent('.count')).toBe(count);
+    expect(await searched(other.page)).toBe(count);
     expect(await other.page.getAttribute('#tab-state', 'aria-selected')).toBe('true');
     expect([...complaints, ...other.complaints]).toEqual([]);
     await page.close();
@@ -185,6 +188,7 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     await page.keyboard.press('u');
     await page.keyboard.type('commitIndex >= 5');
     await page.keyboard.press('Enter');
+    await searched(page);
     const at = await step(page);
     const changes = await page.textContent('.changes');
     expect(changes).toContain('commitIndex');
@@ -195,6 +199,7 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     await page.click('#more');
     await page.fill('#until', 'n1.role = emperor');
     await page.keyboard.press('Enter');
+    await searched(page);
     expect(await page.textContent('.notice')).toContain('does not become true');
     await page.close();
   });
@@ -204,6 +209,7 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     await page.keyboard.press('i');
     await page.click('text=What if it had been lost?');
     expect(await page.textContent('#panel')).toContain('drop n4 → n5 RequestVoteReply');
+    expect(await hidden(page, '#run-fork')).toEqual([]);
     await page.click('#run-fork');
     await page.waitForSelector('#forked');
     const text = await page.textContent('#forked');

@@ -12,6 +12,7 @@ import { cli, main } from '../../cli/harness.ts';
 import { isSoak } from '../../helpers/amount.ts';
 import { chromiumPath, launch, missing } from '../../viewer/browser.ts';
 import { goTo, layoutProblems, projectors, settled, wordsBeside } from '../../viewer/layout.ts';
+import { expectShown } from '../../viewer/show-me.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'schism-stage-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -169,7 +170,52 @@ describe.skipIf(chromiumPath === null)('the stage', () => {
     await press('v 1 s 2 s');
     await goTo(page, 2000);
     expect(await count('.lamps .violated'), 'the same by hand').toBe(1);
+    await press('g');
+    expect(await page.textContent('#lesson-text')).toMatch(/The bug: .*shortest form of your run/);
+    await press('g');
+    expect(await page.textContent('.turn')).toMatch(/is now leader.*missing rule matters/);
     expect(errors).toEqual([]);
+  });
+
+  test('"show me" fails also where a run depends on the numbers of requests', async () => {
+    await open(live);
+    await choose('protocol', 'pbft');
+    await expectShown(page, [
+      'pbft-quorum-fixed-2f+1-n',
+      'pbft-null-digest',
+      'pbft-messages-during-vc',
+    ]);
+    expect(errors).toEqual([]);
+  });
+
+  test('keys work after a choice, which can be undone; a bad request stops nothing', async () => {
+    await open(live);
+    await press('2 c');
+    for (const [list, value, key] of [
+      ['nodes', '4', '3'],
+      ['break it', 'quorum-third', 'a'],
+    ] as const) {
+      await page.focus(`[aria-label="${list}"]`);
+      await choose(list, value);
+      await press(key);
+      expect(await page.inputValue(`[aria-label="${list}"]`)).toBe(value);
+    }
+    await press('3 c');
+    expect(await label('n3')).toContain('down');
+    await click('label:has-text("a client")');
+    await page.keyboard.press('Space');
+    await page.waitForSelector(button('freeze'));
+    expect(await page.isChecked('[type=checkbox]')).toBe(false);
+    await press('z');
+    expect(await label('n3')).toContain('down');
+
+    await page.keyboard.press('Space');
+    for (const text of ['', 'put']) {
+      await page.fill('[aria-label=request]', text);
+      await page.keyboard.press('Enter');
+    }
+    await page.waitForSelector('.caption:has-text("needs key and value")');
+    expect(await page.isVisible(button('freeze'))).toBe(true);
   });
 
   test('a node times out, and the vote splits', async () => {

@@ -5,9 +5,9 @@ import { pathToFileURL } from 'node:url';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
-import { chromiumPath, launch, missing, openPage } from '../../viewer/browser.ts';
+import { chromiumPath, launch, missing, openPage, searched } from '../../viewer/browser.ts';
 import { hidden, PHONE } from '../../viewer/phone.ts';
-import { recorded } from '../../viewer/examples.ts';
+import { recorded, storedTrace } from '../../viewer/examples.ts';
 
 const folder = temporaryFolder();
 const [trace, html] = [join(folder, 'run.msgpack'), join(folder, 'run.html')];
@@ -161,6 +161,18 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     expect(await page.innerText('main')).toMatch(/^[^$]*"granted": true[^$]*$/);
   });
 
+  test('of scripted requests lists them, and names each once', async () => {
+    writeFileSync(trace, storedTrace('append-accepts-gap'));
+    const { page } = await view();
+    await page.click('#tab-clients');
+    expect(await page.innerText('#panel')).toMatch(/client → n\d: put/);
+    await cli(['scenarios/split-brain.yaml', '--out', trace]);
+    const other = (await view()).page;
+    await other.fill('#step', '4');
+    await other.click('#tab-messages');
+    expect(await other.textContent('.sequence')).toMatch(/^(?!.*get get).*get k1/);
+  });
+
   test('keeps long names of lanes apart', async () => {
     const file = join(folder, 'many.yaml');
     writeFileSync(join(folder, 'idle.mjs'), 'setInterval(() => {}, 100);');
@@ -185,6 +197,7 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     await page.click('#tab-step');
     await page.click('#more');
     await page.fill('#filter', `type:${type}`);
+    await searched(page);
     await page.focus('[role=grid]');
     await page.keyboard.press('Home');
     await page.click('text=What if it had been lost?');

@@ -59,6 +59,8 @@ export type LiveRequest =
   | { readonly type: 'go'; readonly toUs: number }
   | { readonly type: 'act'; readonly actions: readonly Action[] }
   | { readonly type: 'save' }
+  /** Shrinks the session, in which a lamp is red. The answer is that of a finished search. */
+  | { readonly type: 'explain' }
   /** One slice of the search for the failure of the setup's mutant, counted from 0. */
   | { readonly type: 'search'; readonly setup: Setup; readonly slice: number };
 
@@ -79,14 +81,14 @@ export interface Moment {
   readonly problem?: string | undefined;
 }
 
-interface Searched {
+export interface Searched {
   readonly type: 'searched';
   readonly runs: number;
   readonly isOver: boolean;
   readonly shortest?: ForkDone;
   /** The same schedule with the rule switched on. */
   readonly correct?: ForkDone;
-  /** If false, the search has given up, and `shortest` is the mutant's stored schedule. */
+  /** If false, `shortest` is the mutant's stored schedule or the whole session. */
   readonly isFound?: boolean;
 }
 

@@ -25,7 +25,10 @@ import {
   variantOf,
   worldsOf,
 } from '../../../search/shrink/index.ts';
-import type { Setup } from './request.ts';
+import { stepsOf } from '../../../trace/index.ts';
+import { openStore } from '../model/store.ts';
+import { seedOf, type Setup } from './request.ts';
+import type { Session } from './session.ts';
 import { catalogueOf, lampsOf, mutantsOf } from './setup.ts';
 import { storedHarm } from './stored.ts';
 
@@ -42,7 +45,7 @@ const HARM = /\/(?:state-machine-safety|agreement|log-prefix|executed-once)$|^pb
 export interface Failure {
   /** The runs that the search has made. */
   readonly runs: number;
-  /** If false, the scenario is the mutant's stored schedule. */
+  /** If false, the scenario is the mutant's stored schedule, or a whole session. */
   readonly isFound: boolean;
   readonly text: string | null;
   readonly seed: string;
@@ -66,6 +69,17 @@ export function* failureOf({ protocol, mutant: id }: Setup): Generator<number, F
   });
   const searched = yield* searchOf(text, mostRuns(protocol), catalogue);
   return searched.isFound ? searched : { ...searched, ...storedFailureOf(protocol, mutant) };
+}
+
+/** Shrinks a session in which a lamp is red. `text` is its scenario, and `bytes` its trace. */
+export function failureIn({ setup, world }: Session, text: string, bytes: Uint8Array): Failure {
+  const { store } = openStore(bytes, true);
+  const { violation } = world;
+  if (store === null || violation === null) throw new Error('No lamp is red.');
+  const steps = stepsOf({ header: store.header, events: store.slice(0, store.count) });
+  const seed = seedOf(setup);
+  const short = shortened(text, { steps, violation, worldSeed: seed }, catalogueOf(setup.protocol));
+  return { runs: 1, isFound: short !== null, text: short?.text ?? text, seed };
 }
 
 /** If a user's protocol has none of these lamps, any of its own counts. */
@@ -134,7 +148,7 @@ function* searchOf(
   let shortest: Shortened | null = null;
   for (let finds = 0; finds < MOST_FINDS && runs < most; finds++) {
     const found = yield* nextFind();
-    const next = found && shrunk(found);
+    const next = found && shortened(text, found, catalogue);
     if (next !== null && next.events < (shortest?.events ?? Infinity)) shortest = next;
   }
   if (shortest === null) return { runs, isFound: false, text: null, seed: '1' };
@@ -146,21 +160,30 @@ function* searchOf(
     for (; step.done !== true; step = batch.next(true)) if (runs % RUNS_A_SLICE === 0) yield runs;
     return step.value.found;
   }
+}
 
-  function shrunk({ steps, violation, worldSeed }: Found): Shortened | null {
-    const config = configOf(worldSeed);
-    const worlds = worldsOf(config, true);
-    const makeWorld: typeof worlds = (variant, observer) => {
-      const world = worlds(variant, observer);
-      if (world !== null) world.director = new UnderSearch(world.director);
-      return world;
-    };
-    const variant = variantOf(config);
-    const result = shrink({ makeWorld, variant, steps, violation, budget: SHRINK_EVENTS });
-    const world = result && makeWorld(result.variant);
-    const schedule = result && world && scheduleOf(world, result.steps);
-    if (result === null || schedule === null) return null;
-    const shortened = shrunkScenario(text, result, schedule, worldSeed);
-    return { text: shortened, seed: worldSeed, events: result.steps.length };
+/** The scenario of the shrunk run. Null unless that scenario fails too. */
+function shortened(
+  text: string,
+  { steps, violation, worldSeed: seed }: Pick<Found, 'steps' | 'violation' | 'worldSeed'>,
+  catalogue: Catalogue,
+): Shortened | null {
+  const config = prepare(scenarioOf(text, catalogue), { seed, catalogue }).world;
+  const worlds = worldsOf(config, true);
+  const makeWorld: typeof worlds = (variant, observer) => {
+    const world = worlds(variant, observer);
+    if (world !== null) world.director = new UnderSearch(world.director);
+    return world;
+  };
+  const variant = variantOf(config);
+  const result = shrink({ makeWorld, variant, steps, violation, budget: SHRINK_EVENTS });
+  if (result === null) return null;
+  for (const isExact of [false, true]) {
+    const world = makeWorld(result.variant);
+    const schedule = world && scheduleOf(world, result.steps, isExact);
+    const short = schedule && shrunkScenario(text, result, schedule, seed);
+    if (short && fails(short, seed, catalogue))
+      return { text: short, seed, events: result.steps.length };
   }
+  return null;
 }

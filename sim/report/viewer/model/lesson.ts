@@ -51,6 +51,8 @@ export interface PlayedLesson {
   readonly level: 'intro' | 'core' | 'deep';
   readonly minutes: number | null;
   readonly broken: Broken | null;
+  /** The description of each mutant that its scenario or one of its changes names, by id. */
+  readonly bugs: Readonly<Record<string, string>>;
   readonly question: string | null;
   readonly choices: readonly string[];
   /** The correct choice, from 1; 0 if there are no choices. */

@@ -1,4 +1,4 @@
-/** The step of each line of a story, and the line at which the page of a passing run opens. */
+/** The step of each line of a story, and the line at which a page opens. */
 import { gridOf } from './grid.ts';
 import type { Run } from './sentences.ts';
 import type { StoryLine } from './source.ts';
@@ -15,7 +15,7 @@ export function stepOfLine(store: Store, { event, events, at }: StoryLine): numb
  * The last event at or before a time. Uses bisection, because a long trace may not have been
  * scanned yet.
  */
-function lastUntil(store: Store, at: number): number {
+export function lastUntil(store: Store, at: number): number {
   let low = store.first;
   let high = store.count;
   while (low < high) {
@@ -27,15 +27,19 @@ function lastUntil(store: Store, at: number): number {
 }
 
 /**
- * The last marked line. Without one, the last at which logs differ, if possible under two leaders,
- * or else the end. A witness ends at its goal, so its logs do not matter.
+ * The first wrong step, or else the last marked line. Without one, a failure has no such line. A
+ * pass has the last at which logs differ, if possible under two leaders, or else the end. A witness
+ * ends at its goal, so its logs do not matter.
  */
 export function openingLine<Line extends StoryLine>(
   { store, states }: Run,
   lines: readonly Line[],
   isWitness: boolean,
 ): Line | undefined {
-  const marked = lines.findLast(({ mark }) => mark !== undefined);
+  const marked =
+    lines.find(({ mark }) => mark === 'wrong-step') ??
+    lines.findLast(({ mark }) => mark === 'fact');
+  if (store.violation !== null) return marked;
   if (marked !== undefined || isWitness) return marked ?? lines.at(-1);
   let differing: Line | undefined;
   for (const line of lines.slice(-MOST_COMPARED).toReversed()) {

@@ -157,6 +157,10 @@ export function carriedBy(
   return answer.includes(false) || said === 'false' ? '✗' : '';
 }
 
+/** What a message carries, to follow its type. A client's request is named after its command. */
+export const afterType = (type: string, carried: string): string =>
+  `${carried} `.startsWith(`${type} `) ? carried.slice(type.length + 1) : carried;
+
 function requestsIn(value: unknown, rivals: readonly PanelCell[]): string[] {
   if (Array.isArray(value)) return value.flatMap((one) => requestsIn(one, rivals));
   if (!isMapping(value)) return [];

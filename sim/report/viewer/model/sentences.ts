@@ -2,7 +2,7 @@
 import type { FaultAction } from '../../../engine/index.ts';
 import { faultText, list, withForgedFields } from '../../../faults/index.ts';
 import { nameOf, notesIn } from '../../../trace/index.ts';
-import { carriedBy, isElectionTimer, nodesOf, type SceneNode } from './scene.ts';
+import { afterType, carriedBy, isElectionTimer, nodesOf, type SceneNode } from './scene.ts';
 import type { States } from './states.ts';
 import type { Store } from './store.ts';
 import { forgeryOf } from './trace-scene.ts';
@@ -55,7 +55,7 @@ function causeAt(store: Store, step: number): string {
   const carried =
     kind === 'response' ? words.split(' ').slice(1).join(' ') : carriedBy(payload, words);
   const notes = [
-    { '✓': 'yes', '✗': 'no' }[carried] ?? carried.replace(`${type} `, ''),
+    { '✓': 'yes', '✗': 'no' }[carried] ?? afterType(type, carried),
     forgeryOf(store, cause),
   ].filter(Boolean);
   const sender = from < 0 ? 'a client' : nameOf(store.header, from);

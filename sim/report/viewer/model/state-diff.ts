@@ -1,5 +1,4 @@
-/** What one event changed, path by path, and the tree of a node's state with the changes marked. */
-import { exactText, isMapping } from '../../../engine/index.ts';
+/** What one event changed, path by path. */
 import { differences, pathText, type ClusterState } from '../../../trace/index.ts';
 import { ownState } from './own-terms.ts';
 import type { States } from './states.ts';
@@ -38,43 +37,4 @@ export function between(
       return { node: name, path, text: pathText(shown), kind, before: left, after: right };
     });
   });
-}
-
-export interface TreeLine {
-  readonly path: readonly (string | number)[];
-  readonly depth: number;
-  readonly name: string;
-  /** '' for a container that is unfolded below. */
-  readonly value: string;
-  readonly isChanged: boolean;
-}
-
-/** Values no longer than this are written on one line. */
-const WIDTH = 48;
-
-/** A state as tree lines. The paths in `changed`, and their ancestors, are marked. */
-export function treeOf(value: unknown, changed: ReadonlySet<string>): TreeLine[] {
-  const lines: TreeLine[] = [];
-  walk(ownState(value), ['state'], 0);
-  return lines;
-
-  function walk(at: unknown, path: readonly (string | number)[], depth: number): void {
-    const entries = Array.isArray(at)
-      ? at.map((item, i): [number, unknown] => [i, item])
-      : isMapping(at)
-        ? Object.entries(at)
-        : [];
-    for (const [key, item] of entries) {
-      const own = [...path, key];
-      const text = pathText(own);
-      const isChanged = [...changed].some(
-        (one) => one === text || one.startsWith(`${text}.`) || one.startsWith(`${text}[`),
-      );
-      const json = exactText(item) ?? 'undefined';
-      const isLeaf = typeof item !== 'object' || item === null || json.length <= WIDTH;
-      const value = isLeaf ? json : '';
-      lines.push({ path: own, depth, name: String(key), value, isChanged });
-      if (!isLeaf) walk(item, own, depth + 1);
-    }
-  }
 }

@@ -1,5 +1,4 @@
 /** Jumps from event to event: along a node, along a message, to faults and violations. */
-import { runUntil } from '../model/predicate.ts';
 import { sentBy } from '../model/arrows.ts';
 import { go, showNotice, pane } from './app-state.ts';
 
@@ -47,16 +46,6 @@ export function alongChain(direction: -1 | 1): void {
   const next = direction > 0 ? chain.find((i) => i > from) : chain.findLast((i) => i < from);
   if (next === undefined) showNotice('the chain of causes ends here');
   else go(next);
-}
-
-export function until(text: string): void {
-  const current = pane.value;
-  if (current === null) return;
-  const found = runUntil(current.store, current.states, current.step.value, text);
-  if (typeof found === 'string') showNotice(found);
-  else if (found === null)
-    showNotice(`"${text}" does not become true after step ${current.step.value}`);
-  else go(found);
 }
 
 /** Scrolls a list to its current row. On a phone it is whole, and the page must not move. */

@@ -6,7 +6,7 @@ import { linkedBeat, runOf, stepOf, type PlayedLesson, type RunName } from '../m
 import { formatHash, parseHash, type Place } from '../model/permalink.ts';
 import { go, lesson, node, panes, source, tab, tabs } from './app-state.ts';
 import { leaveChallenge, openChallenge } from './challenge-state.ts';
-import { beat, lessonRun, toBeat } from './lesson-state.ts';
+import { beat, guess, isAnswered, lessonRun, toBeat } from './lesson-state.ts';
 import { filterText, unrelatedEvents } from './pane.ts';
 import {
   challenge,
@@ -39,8 +39,9 @@ export async function restoreFromUrl(address: string): Promise<void> {
 }
 
 async function open(hash: string): Promise<string | null> {
-  const playing = lesson.value;
   if (hash === '') return null;
+  // The explanation of a challenge hides the lesson.
+  const playing = (lesson.value = source.value.lesson ?? null);
   if (hash.startsWith(CHALLENGE)) {
     return playing?.challenge ? openChallenge(playing.challenge) : 'This page has no challenge.';
   }
@@ -147,13 +148,38 @@ export function currentLink(): string | null {
   return fragment === null ? null : pageAddress() + fragment;
 }
 
+/** What a reload keeps of a lesson, and a link leaves out. */
+interface Progress {
+  readonly beat: number;
+  readonly guess: number | null;
+  readonly isAnswered: boolean;
+}
+
+/** Shows what the page's address names, and after a reload what the learner had reached. */
+export async function restorePage(): Promise<void> {
+  const progress = history.state as Progress | null;
+  const playing = lesson.value;
+  // The address of a challenge names no beat to go back to.
+  if (playing !== null && progress !== null) toBeat(playing, progress.beat);
+  await restoreFromUrl(location.href);
+  if (progress?.beat !== beat.value) return;
+  guess.value = progress.guess;
+  isAnswered.value = progress.isAnswered;
+}
+
 export function keepUrlUpdated(): void {
   // An untouched live page keeps its address, so that it runs again after a reload.
   let isUntouched = isLive.value;
   effect(() => {
     const link = currentLink() ?? pageAddress();
+    const progress: Progress = {
+      beat: beat.value,
+      guess: guess.value,
+      isAnswered: isAnswered.value,
+    };
     clearTimeout(timer);
-    if (!isUntouched) timer = setTimeout(() => history.replaceState(null, '', link), DEBOUNCE_MS);
+    if (!isUntouched)
+      timer = setTimeout(() => history.replaceState(progress, '', link), DEBOUNCE_MS);
     isUntouched = false;
   });
 }

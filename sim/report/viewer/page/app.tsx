@@ -4,7 +4,7 @@ import { active, isPlaying, notice, problem, pane, panes, speed } from './app-st
 import { Banners } from './banner.tsx';
 import { Brand } from './brand.tsx';
 import { CourseLinks } from './course-links.tsx';
-import { screenReaderText } from './describe-event.ts';
+import { screenReaderText } from '../model/describe-event.ts';
 import { Help } from './help.tsx';
 import { Inspector } from './inspector/inspector.tsx';
 import { onKey } from './keys.ts';
@@ -55,7 +55,7 @@ export function App() {
           <Brand />
           <CourseLinks />
           <Origin pane={current} />
-          <More />
+          <More pane={current} />
         </div>
         <Title pane={current} />
       </header>
@@ -65,8 +65,9 @@ export function App() {
           <Picture pane={current} />
           <Inspector pane={current} />
         </section>
-        <LiveRegions pane={current} />
+        <SpokenStep pane={current} />
       </main>
+      <Notice />
       <Help />
     </div>
   );
@@ -138,22 +139,23 @@ function Events({ pane: current }: { pane: TracePane }) {
   );
 }
 
-/** Live regions for screen readers: the current step and the status message. */
-function LiveRegions({ pane: current }: { pane: TracePane }) {
-  const { event } = current;
+/** The current step, for screen readers. */
+function SpokenStep({ pane: { event, store } }: { pane: TracePane }) {
   return (
-    <>
-      <p class="sr" aria-live="polite" id="spoken">
-        {event === null ? 'before the first event' : screenReaderText(current, event)}
-      </p>
-      {notice.value !== '' && (
-        <p class="notice" role="status">
-          <span>{notice.value}</span>
-          <button type="button" aria-label="close" onClick={() => (notice.value = '')}>
-            ✕
-          </button>
-        </p>
-      )}
-    </>
+    <p class="sr" aria-live="polite" id="spoken">
+      {event === null ? 'before the first event' : screenReaderText(store, event)}
+    </p>
+  );
+}
+
+function Notice() {
+  if (notice.value === '') return null;
+  return (
+    <p class="notice banner closable" role="status">
+      <span>{notice.value}</span>
+      <button type="button" aria-label="close" onClick={() => (notice.value = '')}>
+        ✕
+      </button>
+    </p>
   );
 }

@@ -2,6 +2,7 @@
 import { divergence, go, problem, panes } from './app-state.ts';
 import type { TracePane } from './pane.ts';
 import { PartialBanners } from './partial.tsx';
+import { FilterBanner } from './queries.tsx';
 
 export function Banners({ pane }: { pane: TracePane }) {
   const { store } = pane;
@@ -19,6 +20,7 @@ export function Banners({ pane }: { pane: TracePane }) {
         </p>
       )}
       <PartialBanners store={store} />
+      <FilterBanner pane={pane} />
       {panes.value.length > 1 && (
         <p class="banner">
           {divergesAt === null ? (

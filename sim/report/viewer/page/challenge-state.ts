@@ -1,16 +1,30 @@
 /** Moves between a lesson and its challenge. */
-import { batch } from '@preact/signals';
+import { batch, computed, effect } from '@preact/signals';
 import type { Recording } from '../live/request.ts';
-import { countOf, exceededLimit, type Challenge } from '../model/challenge.ts';
-import { panes, show } from './app-state.ts';
+import { countOf, exceededLimit, isGoalReached, type Challenge } from '../model/challenge.ts';
+import { solvedKey } from '../model/remembered.ts';
+import { panes, show, source } from './app-state.ts';
 import type { TracePane } from './pane.ts';
 import { challenge, moment, restore } from './stage/live-state.ts';
+import { remember } from './storage.ts';
 
 /** The learner has time to act before the first timeout. */
 const START: Recording = { past: [], nowUs: 0 };
 
 /** The lesson's run while its challenge is shown. */
 let hiddenRun: TracePane | undefined;
+
+export const isSolved = computed((): boolean => {
+  const [task, shown] = [challenge.value, moment.value];
+  if (task === null || shown === null) return false;
+  return isGoalReached(task, shown.scene) && exceededLimit(task, shown.past) === null;
+});
+
+/** Records a solved challenge for the index of the course. */
+effect(() => {
+  const id = source.value.lesson?.id;
+  if (id !== undefined && isSolved.value) remember(solvedKey(id), '1');
+});
 
 /** Starts it, or continues from a recording. Returns the reason if that fails. */
 export async function openChallenge(wanted: Challenge, recording = START): Promise<string | null> {

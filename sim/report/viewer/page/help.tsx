@@ -1,7 +1,6 @@
 /** The keys and the shapes, in a dialog. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { filterHelp } from '../model/filter.ts';
-import { predicateHelp } from '../model/predicate.ts';
+import { queryHelp } from '../model/query/grammar.ts';
 import { isHelpOpen } from './app-state.ts';
 import { keys } from './keys.ts';
 
@@ -32,13 +31,13 @@ export function Help() {
         ● a message · ◇ a timer · ◆ a client operation · ▬ a disk · ■ a fault · ★ a new leader · ▲ a
         violation · ✕ lost · a thick lane is a leader, a dotted one is down, a dashed one is paused
       </p>
-      <h2>Filter</h2>
+      <h2>Filter and until</h2>
       <p>
-        <code>{filterHelp}</code>
+        Type any text of a row, or terms that must all hold. A field with a node's name is of that
+        node's state after the event.
       </p>
-      <h2>Run until</h2>
       <p>
-        <code>{predicateHelp}</code>
+        <code>{queryHelp}</code>
       </p>
       <form method="dialog">
         <button type="submit" class="primary">

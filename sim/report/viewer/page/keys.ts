@@ -2,6 +2,8 @@
 import { active, go, isHelpOpen, isPlaying, node, rowHeight } from './app-state.ts';
 import { showNotice, pane, panes, tab } from './app-state.ts';
 import { alongChain, otherEnd, sameActor, toViolation } from './actions.ts';
+import { isForField } from './field-keys.ts';
+import { typeFilter } from './filter-state.ts';
 import { filterText, unrelatedEvents } from './pane.ts';
 import { isStageOpen, openStage } from './stage/playhead.ts';
 import { move } from './story-state.ts';
@@ -27,7 +29,7 @@ export const keys: readonly Key[] = [
   { keys: ['N'], what: 'previous event that led to the violation', run: () => alongChain(-1) },
   { keys: ['w'], what: 'causes of the violation: off, highlight, show only', run: cycleSlice },
   { keys: ['/'], what: 'filter', run: () => focusOn('filter') },
-  { keys: ['g'], what: 'go to a step', run: () => focusOn('step') },
+  { keys: ['g'], what: 'go to a step, or to a time such as 1.5s', run: () => focusOn('step') },
   { keys: ['u'], what: 'run until', run: () => focusOn('until') },
   { keys: ['f'], what: 'fork from here', run: () => openTab('fork') },
   { keys: ['r'], what: 'animate the cluster', run: openStage },
@@ -49,10 +51,9 @@ export function onKey(event: KeyboardEvent): void {
   // The stage has keys of its own.
   if (pane.value === null || isStageOpen.value || event.defaultPrevented) return;
   const target = event.target as HTMLElement | null;
-  const isWriting =
-    target?.matches('input:not([type=range],[type=radio]), textarea, select') === true;
-  if (isWriting) {
+  if (isForField(event)) {
     if (event.key === 'Escape') {
+      if (target?.id === 'filter') typeFilter('');
       target?.blur();
       focusOn('rows');
     }
@@ -110,7 +111,7 @@ function zoom(by: number): void {
 
 function escape(): void {
   if (isHelpOpen.value) isHelpOpen.value = false;
-  else if (filterText.value !== '') filterText.value = '';
+  else if (filterText.value !== '') typeFilter('');
   else node.value = '';
   isPlaying.value = false;
   go(pane.value?.step.value ?? 0);

@@ -3,7 +3,7 @@ import { render } from 'preact';
 import { usualSetup } from '../live/protocols.ts';
 import { parseHash } from '../model/permalink.ts';
 import type { PageSource, PageTrace } from '../model/source.ts';
-import { keepUrlUpdated, restoreFromUrl } from './address.ts';
+import { keepUrlUpdated, restoreFromUrl, restorePage } from './address.ts';
 import { App } from './app.tsx';
 import { openPane, problem, show, panes, source } from './app-state.ts';
 import { begin } from './lesson-state.ts';
@@ -62,16 +62,16 @@ async function load(given: PageSource): Promise<void> {
   if (first === undefined) return;
   document.title = `${given.lesson?.title ?? first.name} · Schism`;
   const loading = loadStory(first, given);
-  const place = before ?? given.lesson ?? first.store.violation ?? parseHash(location.hash).step;
+  const place = before ?? given.lesson ?? parseHash(location.hash).step;
   if (place === undefined && opened.length === 1) void openAtPoint(first, loading);
 }
 
-/** Shows the end of a passing run until its story is there, which knows a better step. */
+/** Shows the violation or the end until the story is there, which knows a better step. */
 async function openAtPoint(pane: TracePane, loading: Promise<void>): Promise<void> {
-  const end = pane.store.count - 1;
-  pane.go(end);
+  if (pane.store.violation === null) pane.go(pane.store.count - 1);
+  const shown = pane.step.value;
   await loading;
-  if (pane.step.value === end && panes.value.at(-1) === pane) selectOpeningRow(pane);
+  if (pane.step.value === shown && panes.value.at(-1) === pane) selectOpeningRow(pane);
 }
 
 /** The server must replay the trace to build its story, so the page loads it in the background. */
@@ -96,7 +96,7 @@ if (given.lesson !== undefined) {
 if (given.live !== undefined) await beginLive(usualSetup(given.live));
 const root = document.getElementById('app');
 if (root !== null) render(<LinkNotice />, root);
-await restoreFromUrl(location.href);
+await restorePage();
 keepUrlUpdated();
 if (root !== null) {
   render(

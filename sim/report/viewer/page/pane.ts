@@ -2,8 +2,9 @@
 import { computed, effect, signal, type Signal } from '@preact/signals';
 import { nameOf, type ClusterState, type TraceEvent } from '../../../trace/index.ts';
 import { Effects, whyViolated, type Why } from '../model/causes.ts';
-import { filterRows } from '../model/filter.ts';
 import { lanesOf } from '../model/lanes.ts';
+import { Fields } from '../model/query/fields.ts';
+import type { Refusal } from '../model/query/search.ts';
 import { States } from '../model/states.ts';
 import type { Store } from '../model/store.ts';
 
@@ -16,6 +17,7 @@ export class TracePane {
   readonly name: string;
   readonly store: Store;
   readonly states: States;
+  readonly fields: Fields;
   /** The warning for a damaged or truncated file. */
   readonly problem: string | null;
   /** The index of the event at the cursor, or `store.first - 1` for the initial state. */
@@ -47,18 +49,23 @@ export class TracePane {
   /** Whether a lesson still hides events after the horizon. */
   readonly hasHiddenEvents = computed(() => this.horizon.value < this.store.count - 1);
 
-  private readonly filtered = computed(() => {
-    const text = filterText.value;
-    // Reading `scanned` makes the filter run again as the scan advances.
-    return this.scanned.value >= 0 && text.trim() !== '' ? filterRows(this.store, text) : null;
+  /** The latest answer to a filter, which stays while the next is searched for. */
+  readonly filtered = signal<{ text: string; found: Int32Array | Refusal } | null>(null);
+  readonly isSearching = computed(
+    () => filterText.value.trim() !== '' && this.filtered.value?.text !== filterText.value,
+  );
+  readonly filterProblems = computed((): readonly string[] => {
+    const found = this.filtered.value?.found;
+    return found !== undefined && 'problems' in found ? found.problems : [];
   });
 
   /** The event index of each row, or null if no event is filtered out. */
   readonly rows = computed((): Int32Array | null => {
     if (this.hasHiddenEvents.value) return null;
     const chain = unrelatedEvents.value === 2 ? (this.why.value?.chain ?? null) : null;
-    if (chain === null) return this.filtered.value;
-    const shown = this.filtered.value;
+    const found = this.filtered.value?.found ?? null;
+    const shown = found !== null && 'problems' in found ? new Int32Array() : found;
+    if (chain === null) return shown;
     const among = shown === null ? null : new Set(shown);
     return Int32Array.from(among === null ? chain : chain.filter((index) => among.has(index)));
   });
@@ -73,6 +80,7 @@ export class TracePane {
     this.store = store;
     this.problem = problem;
     this.states = new States(store);
+    this.fields = new Fields(store);
     const { violation } = store;
     this.step = signal(Math.min(violation?.event ?? store.first, store.count - 1));
     this.scanned = signal(store.scanned);

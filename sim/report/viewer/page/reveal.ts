@@ -9,5 +9,10 @@ export function reveal(frame: HTMLElement, selector: string): void {
   const [first, last] = [boxes[0], boxes.at(-1)];
   if (first === undefined || last === undefined) return;
   const { top, bottom } = frame.getBoundingClientRect();
-  frame.scrollTop += Math.min(Math.ceil(last.bottom - bottom), Math.floor(first.top - top));
+  // A sticky heading covers this much of the frame.
+  const covered = Number.parseFloat(getComputedStyle(frame).scrollPaddingTop) || 0;
+  frame.scrollTop += Math.min(
+    Math.ceil(last.bottom - bottom),
+    Math.floor(first.top - top - covered),
+  );
 }

@@ -6,10 +6,17 @@ import { beat, lessonRun } from './lesson-state.ts';
 
 export function RuleLine(): JSX.Element | null {
   const playing = lesson.value;
-  if (!playing?.broken) return null;
-  const { rule, bugs } = playing.broken;
+  if (playing === null) return null;
   const isChanged = active.value === 1;
-  if (isChanged && !hasSameMutants()) return <Line kind="changed" head="A changed run." text="" />;
+  if (isChanged && !hasSameMutants()) {
+    const added = pane.value?.store.header.mutants.flatMap((id) => playing.bugs[id] ?? []) ?? [];
+    if (added.length > 0) {
+      return <Line kind="broken" head="Broken on purpose." text={`The bug: ${added.join(' ')}`} />;
+    }
+    return playing.broken && <Line kind="changed" head="A changed run." text="" />;
+  }
+  if (playing.broken === null) return null;
+  const { rule, bugs } = playing.broken;
   if (!isChanged && runOf(playing, beat.value) === 'restored') {
     return (
       <Line kind="restored" head="Rule restored." text={rule ?? 'The same run, without the bug.'} />

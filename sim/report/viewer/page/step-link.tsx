@@ -1,6 +1,6 @@
 /** A link to a step. */
 import { go } from './app-state.ts';
-import { describeEvent } from './describe-event.ts';
+import { describeEvent } from '../model/describe-event.ts';
 import type { TracePane } from './pane.ts';
 
 export function Step({ pane, index, text }: { pane: TracePane; index: number; text?: string }) {
@@ -9,7 +9,7 @@ export function Step({ pane, index, text }: { pane: TracePane; index: number; te
   if (!isHeld) return <span class="quiet">step {index}, which is not in this page</span>;
   return (
     <button type="button" class="link" onClick={() => go(index)}>
-      {index} {text ?? describeEvent(pane, store.event(index)).text}
+      {index} {text ?? describeEvent(pane.store, store.event(index)).text}
     </button>
   );
 }

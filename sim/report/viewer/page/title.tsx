@@ -9,16 +9,24 @@ import { linesOf } from './story-state.ts';
 /** A longer text, such as a server's crash report, is closed at first. */
 const MOST_LINES = 6;
 
-export function nameOfRun({ store }: TracePane): string {
-  const { file, text } = store.header.scenario;
-  return /^name: *(?![>|])(['"]?)(.+)\1 *$/m.exec(text)?.[2] ?? file;
+export function nameOfRun(pane: TracePane): string {
+  const { text } = pane.store.header.scenario;
+  return /^name: *(?![>|])(['"]?)(.+)\1 *$/m.exec(text)?.[2] ?? fileOf(pane);
+}
+
+/** A test has no scenario file, so this is the test's own file, or else that of the trace. */
+function fileOf({ name, store: { header, footer } }: TracePane): string {
+  const { file, text } = header.scenario;
+  const { command = '', source } = footer?.savedBy ?? {};
+  if (source !== undefined || !['test', 'property'].includes(command)) return file;
+  return /^test:\n(?: .*\n)*? +file: (.+)/m.exec(text)?.[1] ?? name;
 }
 
 /** Where the run comes from. During a lesson, its bug would answer the question. */
 export function Origin({ pane }: { pane: TracePane }) {
   const { header, footer } = pane.store;
   const bug = header.mutants.length > 0 ? ` with the bug ${header.mutants.join(', ')}` : '';
-  const parts = [header.scenario.file, header.protocol + bug, seedText({ header, footer })];
+  const parts = [fileOf(pane), header.protocol + bug, seedText({ header, footer })];
   return <span class="origin">{!isNarrating.value && parts.join(' · ')}</span>;
 }
 
@@ -46,6 +54,11 @@ export function Title({ pane }: { pane: TracePane }) {
           {violation.facts.map((fact, i) => fact.text !== message && <Fact key={i} {...fact} />)}
         </ul>
       )}
+      {footer?.story?.needs?.map((text) => (
+        <p key={text} class="quiet">
+          {text}
+        </p>
+      ))}
       {warning && (
         <button type="button" class="warn-banner" onClick={() => go(warning.event ?? 0)}>
           {[warning.text, ...warning.details].join('\n')}

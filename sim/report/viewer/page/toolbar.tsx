@@ -1,17 +1,13 @@
 /** The controls for the selected step, and the menu "more". */
-import { signal } from '@preact/signals';
-import { filterHelp, parseFilter } from '../model/filter.ts';
-import { predicateHelp } from '../model/predicate.ts';
-import { go, isHelpOpen, isPlaying, speed, speeds } from './app-state.ts';
+import { isHelpOpen, isPlaying, speed, speeds } from './app-state.ts';
 import { currentLink } from './address.ts';
 import { isNarrating } from './lesson-state.ts';
 import { copyMermaid } from './mermaid.ts';
-import { copy, until } from './actions.ts';
-import { filterText, type TracePane } from './pane.ts';
+import { copy } from './actions.ts';
+import type { TracePane } from './pane.ts';
+import { Filter, StepField, Until } from './queries.tsx';
 import { isStoryShown, move } from './story-state.ts';
 import { nextTheme, theme } from './theme.ts';
-
-const untilText = signal('');
 
 export function Steps({ pane }: { pane: TracePane }) {
   const unit = isStoryShown.value ? 'line' : 'event';
@@ -32,33 +28,20 @@ export function Steps({ pane }: { pane: TracePane }) {
           <Icon path="M9 4 7 6l6 6-6 6 2 2 8-8z" />
         </button>
       </span>
-      {!isNarrating.value && (
-        <label class="quiet">
-          step{' '}
-          <input
-            id="step"
-            type="number"
-            value={pane.step.value}
-            style={{ width: `${String(pane.store.count).length + 6}ch` }}
-            min={-1}
-            max={pane.store.count - 1}
-            onChange={(event) => go(event.currentTarget.valueAsNumber || 0)}
-          />
-        </label>
-      )}
+      {!isNarrating.value && <StepField pane={pane} />}
     </>
   );
 }
 
-export function More() {
+export function More({ pane }: { pane: TracePane }) {
   return (
     <>
       <button type="button" id="more" popovertarget="menu">
         more
       </button>
       <div id="menu" popover="auto">
-        {!isNarrating.value && <Filter />}
-        {!isNarrating.value && <Until />}
+        {!isNarrating.value && <Filter pane={pane} />}
+        {!isNarrating.value && <Until pane={pane} />}
         <label>
           <span>speed</span>
           <select
@@ -90,55 +73,6 @@ export function More() {
   );
 }
 
-function Filter() {
-  const { problems } = parseFilter(filterText.value);
-  return (
-    <>
-      <label>
-        <span>filter</span>
-        <input
-          id="filter"
-          type="search"
-          value={filterText.value}
-          placeholder="node:n3 type:Append term>2"
-          title={filterHelp}
-          aria-invalid={problems.length > 0}
-          onInput={(event) => (filterText.value = event.currentTarget.value)}
-        />
-      </label>
-      {problems.map((text) => (
-        <p key={text} class="bad" role="alert">
-          {text}
-        </p>
-      ))}
-    </>
-  );
-}
-
-function Until() {
-  return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        until(untilText.value);
-      }}
-    >
-      <label>
-        <span>until </span>
-        <input
-          id="until"
-          aria-label="run until"
-          type="text"
-          value={untilText.value}
-          placeholder="n3.role = leader"
-          title={predicateHelp}
-          onInput={(event) => (untilText.value = event.currentTarget.value)}
-        />
-      </label>
-    </form>
-  );
-}
-
 function Icon({ path }: { path: string }) {
   return (
     <svg viewBox="0 0 24 24" width="16" height="16" aria-hidden="true">
@@ -148,10 +82,13 @@ function Icon({ path }: { path: string }) {
 }
 
 /** How many events are shown, and out of how many if some are hidden. */
-export function countText({ store, rowCount, scanned }: TracePane): string {
+export function countText(pane: TracePane): string {
+  const { store, rowCount, scanned } = pane;
   const all = store.count - store.first;
   const read = scanned.value - store.first;
   if (read < all) return `reading … ${Math.round((100 * read) / all)} %`;
+  if (pane.isSearching.value) return 'searching …';
+  if (pane.filterProblems.value.length > 0) return '';
   const shown = rowCount.value;
   const number = (value: number) => value.toLocaleString('en');
   return shown === all ? `${number(all)} events` : `${number(shown)} of ${number(all)} events`;

@@ -1,8 +1,7 @@
 /** One event in the list. It is re-rendered only when its props change. */
 import { Component } from 'preact';
-import { milliseconds } from '../../../../trace/index.ts';
 import { active, go, isPlaying } from '../app-state.ts';
-import { screenReaderText, describeEvent } from '../describe-event.ts';
+import { rowCells, screenReaderText } from '../../model/describe-event.ts';
 import type { TracePane } from '../pane.ts';
 
 export interface EventRowProps {
@@ -28,7 +27,8 @@ export class EventRow extends Component<EventRowProps> {
 
   override render({ pane, number, index, place, isChosen, isDim, isAlone }: EventRowProps) {
     const event = pane.store.event(index);
-    const { glyph, text, rest, tone } = describeEvent(pane, event);
+    const { cells, tone } = rowCells(pane.store, event);
+    const [step, time, glyph, text, rest] = cells;
     return (
       <div
         id={`row-${number}-${index}`}
@@ -36,7 +36,7 @@ export class EventRow extends Component<EventRowProps> {
         role="row"
         aria-rowindex={place + 2}
         aria-selected={isChosen}
-        aria-label={screenReaderText(pane, event) + (isAlone ? ', only in this trace' : '')}
+        aria-label={screenReaderText(pane.store, event) + (isAlone ? ', only in this trace' : '')}
         onMouseDown={() => {
           active.value = number;
           isPlaying.value = false;
@@ -44,17 +44,14 @@ export class EventRow extends Component<EventRowProps> {
         }}
       >
         <span role="gridcell" class="number">
-          {index}
+          {step}
         </span>
         <span role="gridcell" class="number">
-          {milliseconds(event.at)}
+          {time}
         </span>
-        <span role="gridcell" class="lane">
-          {pane.nameOf(event.actor)}
-        </span>
+        <span role="gridcell" aria-label={pane.nameOf(event.actor)} />
         <span role="gridcell" class="text">
-          <b aria-hidden="true">{isAlone ? `${glyph} +` : glyph}</b> {text}
-          <i>{rest}</i>
+          <b aria-hidden="true">{glyph}</b> {text} <i>{rest}</i>
         </span>
       </div>
     );

@@ -1,7 +1,7 @@
 /** The whole run on one strip: leaders, partitions, crashes, marks, and the visible window. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { milliseconds } from '../../../../trace/index.ts';
-import { inSteps } from '../../model/filter.ts';
+import { inSteps } from '../../model/query/grammar.ts';
 import { go } from '../app-state.ts';
 import { coloursOf } from './colours.ts';
 import { drawRun, eventAt, laneCount, namesWidth, shareAt } from './draw-overview.ts';

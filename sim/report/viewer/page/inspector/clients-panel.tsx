@@ -1,21 +1,65 @@
 /** The client history: each operation is a bar from invocation to response, in virtual time. */
 import { milliseconds, valueText } from '../../../../trace/index.ts';
-import type { Operation } from '../../model/run-summary.ts';
+import type { Mark, Operation } from '../../model/run-summary.ts';
 import { appliedAt } from '../../model/applied.ts';
 import { go } from '../app-state.ts';
 import type { TracePane } from '../pane.ts';
+import { Step } from '../step-link.tsx';
 
 /** How many operations around the step are listed. */
 const LISTED = 60;
 
 export function ClientsPanel({ pane }: { pane: TracePane }) {
   void pane.scanned.value;
+  const { operations, marks } = pane.store.summary;
+  const scripted = marks.filter(({ kind }) => kind === 'request');
+  if (operations.length + scripted.length > 0) {
+    return (
+      <>
+        {operations.length > 0 && <Operations pane={pane} />}
+        {scripted.length > 0 && <Scripted pane={pane} requests={scripted} />}
+      </>
+    );
+  }
+  return (
+    <p class="quiet">
+      {pane.store.header.protocol === 'programs'
+        ? 'This run has no simulated clients. What its programs send is under "all events".'
+        : 'This run has no client operations.'}
+    </p>
+  );
+}
+
+/** The first of the entries that are listed around a step. */
+function firstListed(entries: readonly { readonly index: number }[], step: number): number {
+  const at = entries.findIndex(({ index }) => index > step);
+  const middle = at < 0 ? entries.length : at;
+  return Math.max(0, Math.min(middle - LISTED / 2, entries.length - LISTED));
+}
+
+function Scripted({ pane, requests }: { pane: TracePane; requests: readonly Mark[] }) {
+  const from = firstListed(requests, pane.step.value);
+  const shown = requests.slice(from, from + LISTED);
+  return (
+    <div>
+      <p>
+        Scripted requests {from + 1} to {from + shown.length} of {requests.length}. No client waits
+        for their answers, so they have no bars.
+      </p>
+      <ul>
+        {shown.map(({ index, at }) => (
+          <li key={index}>
+            <Step pane={pane} index={index} /> <span class="quiet">{milliseconds(at)}</span>
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+function Operations({ pane }: { pane: TracePane }) {
   const { operations } = pane.store.summary;
-  if (operations.length === 0) return <p class="quiet">This run has no client operations.</p>;
-  const step = pane.step.value;
-  const at = operations.findIndex(({ index }) => index > step);
-  const middle = at < 0 ? operations.length : at;
-  const from = Math.max(0, Math.min(middle - LISTED / 2, operations.length - LISTED));
+  const from = firstListed(operations, pane.step.value);
   const shown = operations.slice(from, from + LISTED);
   const first = shown[0]?.at ?? 0;
   const last = Math.max(first + 1, ...shown.map(({ end, at: begun }) => end?.at ?? begun));

@@ -1,8 +1,9 @@
 /** "Fork from here": the edits to make at this step, and the resulting run. */
 import { signal } from '@preact/signals';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import { editText } from '../../fork/edit.ts';
 import { active } from '../app-state.ts';
-import { withArrow } from '../describe-event.ts';
+import { withArrow } from '../../model/describe-event.ts';
 import { addEdit, edits, forget, forkAt, forked, forkProblem } from '../fork-state.ts';
 import { isRunning, onward, runFork, defaultContinuation } from '../fork-state.ts';
 import { copy, save } from '../actions.ts';
@@ -123,8 +124,13 @@ export function ForkPanel({ pane }: { pane: TracePane }) {
 
 function Edits({ pane }: { pane: TracePane }) {
   const list = edits.value;
+  const box = useRef<HTMLFieldSetElement>(null);
+  // It is below the fold, so a new change would seem to have had no effect.
+  useLayoutEffect(() => {
+    if (list.length > 0) box.current?.scrollIntoView({ block: 'nearest' });
+  }, [list]);
   return (
-    <fieldset>
+    <fieldset ref={box}>
       <legend>Changes after step {forkAt.value ?? pane.step.value}</legend>
       {list.length === 0 && <p class="quiet">None yet.</p>}
       <ol>

@@ -1,7 +1,7 @@
 /** The pending events of each node, and which of them happened next. */
 import { pendingAfter } from '../../model/pending.ts';
 import type { TracePane } from '../pane.ts';
-import { withArrow } from '../describe-event.ts';
+import { withArrow } from '../../model/describe-event.ts';
 import { addEdit, canFork, onward, defaultContinuation } from '../fork-state.ts';
 import { Step } from '../step-link.tsx';
 

@@ -1,9 +1,13 @@
 /** One node's in-memory state as a tree, with the step's changes marked. */
+import { signal } from '@preact/signals';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import { pathText } from '../../../../trace/index.ts';
 import { valueAt } from '../../model/projection.ts';
-import { between, changesOf, treeOf } from '../../model/state-diff.ts';
+import { between, changesOf } from '../../model/state-diff.ts';
+import { treeOf, type TreeLine } from '../../model/state-tree.ts';
 import { node, panes } from '../app-state.ts';
 import { disksOf } from '../replayed.ts';
+import { reveal } from '../reveal.ts';
 import { Fields, toWrite } from './changes.tsx';
 import type { TracePane } from '../pane.ts';
 
@@ -36,15 +40,7 @@ function Disk({ name, disk }: { name: string; disk: unknown }) {
       <p class="quiet">
         {name} is down and has no state in memory.{stored}
       </p>
-      {disk !== undefined && disk !== null && (
-        <ul class="tree">
-          {treeOf(disk, new Set()).map(({ path, depth, name: field, value }) => (
-            <li key={pathText(path)} style={{ paddingLeft: `${depth * 14}px` }}>
-              <span class="quiet">{field}</span> <code>{value}</code>
-            </li>
-          ))}
-        </ul>
-      )}
+      {disk !== undefined && disk !== null && <Tree state={disk} changed={[]} />}
     </>
   );
 }
@@ -60,13 +56,16 @@ export function StatePanel({ pane }: { pane: TracePane }) {
   const name = nodes.includes(node.value) ? node.value : (fallback ?? '');
   const number = nodes.indexOf(name);
   const shown = pane.cluster.value[number];
-  const changed = new Set(
-    changes.filter((one) => one.node === name).map(({ path }) => pathText(path)),
-  );
+  const changed = changes.filter((one) => one.node === name).map(({ path }) => path);
+  const box = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const frame = box.current?.parentElement;
+    if (frame && panes.value.length === 1) reveal(frame, '.tree .changed');
+  }, [index, name]);
   return (
-    <div>
+    <div ref={box}>
       <RunDifferences pane={pane} />
-      <div class="buttons" role="group" aria-label="node">
+      <div class="buttons nodes" role="group" aria-label="node">
         {nodes.map((one) => (
           <button
             key={one}
@@ -82,27 +81,67 @@ export function StatePanel({ pane }: { pane: TracePane }) {
       {shown?.state === null ? (
         <Disk name={name} disk={disksOf(pane)[number]} />
       ) : (
-        <ul class="tree">
-          {treeOf(valueAt(shown, ['state']), changed).map((line) => (
-            <li
-              key={pathText(line.path)}
-              class={line.isChanged ? 'changed' : ''}
-              style={{ paddingLeft: `${line.depth * 14}px` }}
-            >
-              <button
-                type="button"
-                class="field"
-                title="last write of this field"
-                onClick={() => toWrite(pane, -1, number, line.path)}
-              >
-                {line.name}
-              </button>{' '}
-              <code>{line.value.length > 120 ? `${line.value.slice(0, 119)}…` : line.value}</code>
-              {line.isChanged && <span class="mark"> ◂ changed</span>}
-            </li>
-          ))}
-        </ul>
+        <Tree
+          state={valueAt(shown, ['state'])}
+          changed={changed}
+          follow={(path) => toWrite(pane, -1, number, path)}
+        />
       )}
     </div>
+  );
+}
+
+/** The paths that the reader has opened or closed. They stay so at other steps and nodes. */
+const opened = signal<ReadonlyMap<string, boolean>>(new Map());
+
+interface TreeProps {
+  readonly state: unknown;
+  readonly changed: readonly TreeLine['path'][];
+  /** What a click on a name does. */
+  readonly follow?: (path: TreeLine['path']) => void;
+}
+
+function Tree({ state, changed, follow }: TreeProps) {
+  return (
+    <ul class="tree">
+      {treeOf(state, changed, opened.value).map((line) => (
+        <li
+          key={pathText(line.path)}
+          class={line.isChanged ? 'changed' : ''}
+          style={{ paddingLeft: `${line.depth * 14 + 24}px` }}
+        >
+          {line.fold !== null && <FoldButton {...line} />}
+          {follow === undefined ? (
+            <span class="quiet">{line.name}</span>
+          ) : (
+            <button
+              type="button"
+              class="field"
+              title="last write of this field"
+              onClick={() => follow(line.path)}
+            >
+              {line.name}
+            </button>
+          )}{' '}
+          <code>{line.value.length > 120 ? `${line.value.slice(0, 119)}…` : line.value}</code>
+          {line.isChanged && <span class="mark"> ◂ changed</span>}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function FoldButton({ path, fold }: TreeLine) {
+  const isOpen = fold === 'open';
+  return (
+    <button
+      type="button"
+      class="field fold"
+      aria-label={`expand ${pathText(path.slice(1))}`}
+      aria-expanded={isOpen}
+      onClick={() => (opened.value = new Map(opened.value).set(pathText(path), !isOpen))}
+    >
+      {isOpen ? '▾' : '▸'}
+    </button>
   );
 }

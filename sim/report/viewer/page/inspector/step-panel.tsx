@@ -4,7 +4,7 @@ import { milliseconds, dropReasonText, type TraceEvent } from '../../../../trace
 import { sentBy } from '../../model/arrows.ts';
 import { ownPayload } from '../../model/own-terms.ts';
 import { Changes } from './changes.tsx';
-import { describeEvent } from '../describe-event.ts';
+import { describeEvent } from '../../model/describe-event.ts';
 import { canFork, dropThis } from '../fork-state.ts';
 import { isNarrating } from '../lesson-state.ts';
 import type { TracePane } from '../pane.ts';
@@ -13,7 +13,7 @@ import { Step } from '../step-link.tsx';
 export function StepPanel({ pane }: { pane: TracePane }) {
   const { event } = pane;
   if (event === null) return <p class="quiet">The run has not started.</p>;
-  const { glyph, text, tone } = describeEvent(pane, event);
+  const { glyph, text, tone } = describeEvent(pane.store, event);
   const { from, kind, logs = [] } = event;
   const payload = ownPayload(event.payload);
   const canBeLost = kind === 'message' || kind === 'request' || kind === 'response';

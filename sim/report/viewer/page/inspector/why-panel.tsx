@@ -1,8 +1,9 @@
-/** The causal chain that leads to the violation or the current step, as links. */
+/** The causal chain that leads to the selected step or its violation, as links. */
+import { useState } from 'preact/hooks';
 import { milliseconds } from '../../../../trace/index.ts';
 import { why } from '../../model/causes.ts';
 import { go } from '../app-state.ts';
-import { describeEvent } from '../describe-event.ts';
+import { describeEvent } from '../../model/describe-event.ts';
 import { unrelatedEvents, type TracePane } from '../pane.ts';
 
 /** Only the last steps are listed, at most this many. */
@@ -11,9 +12,12 @@ const LISTED = 200;
 export function WhyPanel({ pane }: { pane: TracePane }) {
   const { store } = pane;
   const index = pane.step.value;
+  // A click on a cause must not replace the list by the causes of that.
+  const [visit, setVisit] = useState({ root: NaN, step: NaN });
+  const root = visit.step === index ? visit.root : index;
   const { violation } = store;
-  const isViolation = violation !== null && pane.why.value !== null;
-  const found = isViolation ? pane.why.value : why(store, [index]);
+  const isViolation = violation?.event === root;
+  const found = isViolation ? pane.why.value : pane.isScanned.value ? why(store, [root]) : null;
   const chain = found?.chain ?? [];
   const marks = new Map<number, string>();
   for (const [i, { event }] of (violation?.facts ?? []).entries()) {
@@ -24,12 +28,23 @@ export function WhyPanel({ pane }: { pane: TracePane }) {
   const others = (events: readonly number[]) => Math.max(0, events.length - 1);
   const before = others(found?.causes ?? []);
   const shown = chain.slice(-LISTED);
+  const goToCause = (step: number) => {
+    setVisit({ root, step });
+    go(step);
+  };
   return (
     <div>
-      <h3>{isViolation ? 'What led to the violation' : `What led to step ${index}`}</h3>
+      <h3>{isViolation ? 'What led to the violation' : `What led to step ${root}`}</h3>
       <p>
         {before} of {store.count} events causally precede it, {others(chain)} led to it directly.
       </p>
+      {violation !== null && !isViolation && (
+        <p>
+          <button type="button" class="link" onClick={() => go(violation.event)}>
+            What led to the violation?
+          </button>
+        </p>
+      )}
       {isViolation && (
         <p>
           <label>
@@ -53,10 +68,10 @@ export function WhyPanel({ pane }: { pane: TracePane }) {
       <ol class="chain">
         {shown.map((one) => {
           const event = store.event(one);
-          const { glyph, text } = describeEvent(pane, event);
+          const { glyph, text } = describeEvent(pane.store, event);
           return (
             <li key={one} aria-current={one === index ? 'step' : undefined}>
-              <button type="button" class="link" onClick={() => go(one)}>
+              <button type="button" class="link" onClick={() => goToCause(one)}>
                 {one} · {milliseconds(event.at)} · <span aria-hidden="true">{glyph}</span> {text}
               </button>
               {marks.has(one) && <b class="mark"> ▶ {marks.get(one)}</b>}

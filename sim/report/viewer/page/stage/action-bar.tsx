@@ -125,7 +125,9 @@ function ForNode({ scene, controls }: Props) {
 function RequestField({ node, controls }: { node: string; controls: Controls }) {
   const { requests } = controls;
   const text = !requests || requests.includes(command.value) ? command.value : (requests[0] ?? '');
+  const isEmpty = text.trim() === '';
   const send = () => {
+    if (isEmpty) return;
     controls.act({ type: 'request', node, command: text.trim() });
     // The next entry should look different.
     if (!requests) command.value = text.replace(/(?<= )\d+$/, (number) => `${Number(number) + 1}`);
@@ -145,12 +147,13 @@ function RequestField({ node, controls }: { node: string; controls: Controls }) 
       ) : (
         <input
           aria-label="request"
+          placeholder="put x 1"
           value={text}
           onInput={({ currentTarget }) => (command.value = currentTarget.value)}
           onKeyDown={({ key }) => key === 'Enter' && send()}
         />
       )}
-      <Keyed keyName="w" run={send}>
+      <Keyed keyName="w" run={send} isOff={isEmpty}>
         send
       </Keyed>
     </span>

@@ -2,10 +2,10 @@
 import { signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import type { Moment } from '../../live/request.ts';
-import { countOf, exceededLimit, isGoalReached, type Challenge } from '../../model/challenge.ts';
+import { countOf, type Challenge } from '../../model/challenge.ts';
 import { directionOf } from '../../model/direction.ts';
 import { lesson } from '../app-state.ts';
-import { leaveChallenge, openChallenge, undo } from '../challenge-state.ts';
+import { isSolved, leaveChallenge, openChallenge, undo } from '../challenge-state.ts';
 import { Onward } from '../course-links.tsx';
 import { forkProblem } from '../fork-state.ts';
 import { Keyed } from './action-bar.tsx';
@@ -34,28 +34,31 @@ function Header() {
   );
 }
 
-function Task({ task, shown: { scene, past } }: { task: Challenge; shown: Moment }) {
+function Task({ task, shown: { past } }: { task: Challenge; shown: Moment }) {
   const rule = task.bug && `Broken on purpose: ${task.bug}`;
-  const isSolved = isGoalReached(task, scene) && exceededLimit(task, past) === null;
+  const isOpen = !isSolved.value;
+  const used = `Actions: ${countOf(past)} of ${task.maxActions}`;
   return (
     <section class="lesson challenge" aria-label="challenge">
       <div aria-live="polite" id="lesson-text">
         <p class="say" dir={directionOf(task.say)}>
-          {isSolved && <b class="good">✓ Solved: </b>}
+          {!isOpen && <b class="good">✓ Solved: </b>}
           {task.say}
         </p>
         <p>
-          <b id="actions-used">{`Actions: ${countOf(past)} of ${task.maxActions}. `}</b>
-          <span dir="auto">{isHintShown.value && !isSolved ? task.hint : rule}</span>
+          <b id="actions-used">
+            {isOpen && past.length > 0 ? `${used}, not solved yet. ` : `${used}. `}
+          </b>
+          <span dir="auto">{isHintShown.value && isOpen ? task.hint : rule}</span>
         </p>
       </div>
       <div class="buttons">
-        {!isSolved && task.hint !== null && (
+        {isOpen && task.hint !== null && (
           <button type="button" onClick={() => (isHintShown.value = !isHintShown.value)}>
             {isHintShown.value ? 'hide the hint' : 'a hint'}
           </button>
         )}
-        {!isSolved && (
+        {isOpen && (
           <Keyed keyName="z" run={() => undo(task)} isOff={past.length === 0}>
             undo
           </Keyed>
@@ -63,13 +66,13 @@ function Task({ task, shown: { scene, past } }: { task: Challenge; shown: Moment
         <button type="button" onClick={() => void openChallenge(task)}>
           start again
         </button>
-        {isSolved && <CopyLink />}
-        {isSolved && (
+        {!isOpen && <CopyLink />}
+        {!isOpen && (
           <button type="button" class="primary" onClick={saveSolution}>
             save solution
           </button>
         )}
-        {isSolved && <Onward />}
+        {!isOpen && <Onward />}
       </div>
     </section>
   );

@@ -15,7 +15,7 @@ async function copyLink(): Promise<void> {
     linkNotice.value = TOO_LONG;
     return;
   }
-  history.replaceState(null, '', link);
+  history.replaceState(history.state, '', link);
   try {
     await navigator.clipboard.writeText(link);
     linkNotice.value = COPIED;
@@ -46,7 +46,7 @@ export function CopyLink() {
 export function LinkNotice() {
   if (linkNotice.value === '') return null;
   return (
-    <p class="notice link-notice" role="alert">
+    <p class="link-notice closable" role="alert">
       <span>{linkNotice.value}</span>
       <button type="button" aria-label="close" onClick={() => (linkNotice.value = '')}>
         ✕

@@ -4,7 +4,8 @@ import { liveProtocols } from '../../model/scene.ts';
 import { source } from '../app-state.ts';
 import { CourseLinks } from '../course-links.tsx';
 import { Keyed } from './action-bar.tsx';
-import { begin, breakable, isSearching, remark, setup, showMe } from './live-state.ts';
+import { showMe } from './explain.ts';
+import { breakable, changeSetup, isSearching, remark, setup } from './live-state.ts';
 
 const SIZES = [3, 4, 5, 6, 7];
 
@@ -13,9 +14,9 @@ export function LiveSetup() {
   const leastFor = (id: string | null) =>
     breakable.value.find((one) => one.id === id)?.minNodes ?? 0;
   const protocols = new Set([...liveProtocols, source.value.live ?? protocol]);
-  const chooseProtocol = (name: string) => void begin({ ...usualSetup(name), hasClient });
+  const chooseProtocol = (name: string) => changeSetup({ ...usualSetup(name), hasClient });
   const chooseRule = (id: string) =>
-    void begin({ mutant: id === '' ? null : id, nodes: Math.max(nodes, leastFor(id)) });
+    changeSetup({ mutant: id === '' ? null : id, nodes: Math.max(nodes, leastFor(id)) });
   const stop = () => void ([isSearching.value, remark.value] = [false, '']);
   return (
     <>
@@ -35,7 +36,7 @@ export function LiveSetup() {
       <select
         aria-label="nodes"
         value={nodes}
-        onChange={({ currentTarget }) => void begin({ nodes: Number(currentTarget.value) })}
+        onChange={({ currentTarget }) => changeSetup({ nodes: Number(currentTarget.value) })}
       >
         {SIZES.filter((size) => size >= leastFor(mutant)).map((size) => (
           <option key={size} value={size}>
@@ -47,7 +48,7 @@ export function LiveSetup() {
         <input
           type="checkbox"
           checked={hasClient}
-          onChange={() => void begin({ hasClient: !hasClient })}
+          onChange={() => changeSetup({ hasClient: !hasClient })}
         />{' '}
         a client
       </label>

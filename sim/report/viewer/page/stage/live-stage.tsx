@@ -6,6 +6,7 @@ import { save } from '../actions.ts';
 import { lesson } from '../app-state.ts';
 import { Keyed } from './action-bar.tsx';
 import { challengeParts } from './challenge.tsx';
+import { explain } from './explain.ts';
 import { LiveSetup } from './live-setup.tsx';
 import { act, breakable, isFrozen, isSearching, liveClock, moment } from './live-state.ts';
 import {
@@ -13,9 +14,11 @@ import {
   pace,
   recorded,
   remark,
+  replaced,
   seek,
   setup,
   slowdowns,
+  undoSetup,
   waiting,
 } from './live-state.ts';
 import { SaveLesson } from './save-lesson.tsx';
@@ -68,7 +71,7 @@ export function LiveStage() {
 }
 
 function adviceFor({ scene, nowUs, endUs }: Moment): string {
-  if (scene.violation !== null) return 'A lamp is red. Drag the timeline back to see why.';
+  if (scene.violation !== null) return 'A lamp is red. Press "why" to see how that came about.';
   if (nowUs < endUs) return 'This is the past. An action here starts a different future.';
   const off = breakable.value.find(({ id }) => id === setup.value.mutant);
   if (off !== undefined) return `${off.description} Can you turn a lamp red?`;
@@ -112,7 +115,7 @@ function Timeline({ shown }: { shown: Moment }) {
   const step = () => void seek(Math.max(nextUs, nowUs + 1));
   return (
     <div class="bar" role="group" aria-label="timeline">
-      <Keyed keyName=" " id="play" run={toggle} isOff={hasEnded} isPrimary>
+      <Keyed keyName=" " id="play" run={toggle} isOff={hasEnded} isPrimary={!hasEnded}>
         {isFrozen.value ? 'run' : 'freeze'}
       </Keyed>
       <button type="button" data-key="-" aria-label="slower" onClick={change(-1)}>
@@ -128,6 +131,16 @@ function Timeline({ shown }: { shown: Moment }) {
       <Keyed keyName="ArrowRight" run={step} isOff={hasEnded || nextUs === Infinity}>
         step
       </Keyed>
+      {hasEnded && (
+        <Keyed keyName="g" id="why" run={() => void explain()} isOff={isSearching.value} isPrimary>
+          why
+        </Keyed>
+      )}
+      {replaced.value !== null && shown.past.length === 0 && (
+        <Keyed keyName="z" run={() => void undoSetup()}>
+          undo
+        </Keyed>
+      )}
       <span class="timeline">
         {[...new Set(marks)].map((atUs) => (
           <i key={atUs} style={{ left: `${(100 * atUs) / Math.max(1, endUs)}%` }} />

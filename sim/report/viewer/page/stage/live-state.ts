@@ -5,17 +5,16 @@ import { isPaperProtocol } from '../../live/protocols.ts';
 import type {
   Action,
   Breakable,
+  LiveAnswer,
   LiveRequest,
   Moment,
   Recording,
   Setup,
 } from '../../live/request.ts';
 import { exceededLimit, type Challenge } from '../../model/challenge.ts';
-import { isPlaying, openPane, pane, show, source } from '../app-state.ts';
+import { isPlaying, pane, show, source } from '../app-state.ts';
 import { reducedMotion } from '../theme.ts';
 import { ask } from '../worker-client.ts';
-import { shownFailure } from './narration.tsx';
-import { isStageOpen, jumpTo } from './playhead.ts';
 import { chosenMessage, chosenNode } from './selection.ts';
 
 /** By how much time is slowed down. */
@@ -37,12 +36,16 @@ export const isSearching = signal(false);
 export const challenge = signal<Challenge | null>(null);
 export const isLive = computed(() => source.value.live !== undefined || challenge.value !== null);
 
-async function request(question: LiveRequest) {
+export async function request(question: LiveRequest): Promise<LiveAnswer> {
   waiting.value++;
   const answer = await ask(question);
   batch(() => {
     waiting.value--;
-    if (answer.type === 'failed') [remark.value, isFrozen.value] = [answer.problem, true];
+    if (answer.type === 'failed') {
+      // A refused action has changed nothing, so the cluster runs on.
+      remark.value = question.type === 'act' ? `Not done. ${answer.problem}` : answer.problem;
+      if (question.type !== 'act') isFrozen.value = true;
+    }
     if (answer.type !== 'moment') return;
     moment.value = answer;
     if (answer.breakable !== undefined) breakable.value = answer.breakable;
@@ -63,6 +66,23 @@ export async function begin(change: Partial<Setup>): Promise<void> {
   const hasEnded = (moment.value?.scene.violation ?? null) !== null;
   await request({ type: 'begin', setup: setup.value });
   if (hasEnded) isFrozen.value = reducedMotion.matches;
+}
+
+/** The session that the last change of the setup has replaced. */
+export const replaced = signal<{ setup: Setup; recording: Recording } | null>(null);
+
+export function changeSetup(change: Partial<Setup>): void {
+  replaced.value = {
+    setup: setup.value,
+    recording: { past: moment.value?.past ?? [], nowUs: now() },
+  };
+  void begin(change);
+}
+
+export async function undoSetup(): Promise<void> {
+  const former = replaced.value;
+  replaced.value = null;
+  if (former !== null) remark.value = (await restore(former.setup, former.recording)) ?? '';
 }
 
 /** Opens a session, frozen. If that fails, it returns the reason and keeps the former session. */
@@ -147,36 +167,4 @@ export async function recorded(): Promise<ForkDone | null> {
   void request({ type: 'go', toUs: now() });
   const answer = await request({ type: 'save' });
   return answer.type === 'done' ? answer : null;
-}
-
-/** Searches slice by slice, so that the user can stop it, and plays the failure. */
-export async function showMe(): Promise<void> {
-  [isFrozen.value, isSearching.value, remark.value] = [true, true, 'Searching …'];
-  const wanted = setup.value;
-  for (let slice = 0; ; slice++) {
-    const answer = await request({ type: 'search', setup: wanted, slice });
-    if (!isSearching.value || setup.value !== wanted) return;
-    if (answer.type !== 'searched') break;
-    const runs = answer.runs.toLocaleString('en');
-    const { isOver, isFound = false, shortest, correct } = answer;
-    const end = isFound ? `found a failure in ${runs} runs` : `found no failure in ${runs} runs`;
-    remark.value = isOver ? `The search ${end}.` : `Searching: ${runs} runs …`;
-    const what = isFound ? 'This is its shortest form.' : 'This one is stored with the bug.';
-    if (shortest && correct) play(shortest, correct, `${remark.value} ${what}`);
-    if (answer.isOver) break;
-  }
-  isSearching.value = false;
-}
-
-function play({ bytes }: ForkDone, withRule: ForkDone, origin: string): void {
-  const run = openPane('the shortest failure', bytes);
-  const correct = openPane('with the rule', withRule.bytes);
-  if (run === null || correct === null) return;
-  const bug = breakable.value.find(({ id }) => id === setup.value.mutant)?.description ?? '';
-  shownFailure.value = { broken: run, correct, bug, origin };
-  run.go(-1);
-  show([run]);
-  isStageOpen.value = true;
-  jumpTo(-1);
-  isPlaying.value = !reducedMotion.matches;
 }

@@ -1,7 +1,7 @@
 /** The messages in flight. They move with every frame, so their places bypass the renderer. */
 import { effect, type ReadonlySignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { Scene, SceneMessage } from '../../model/scene.ts';
+import { afterType, type Scene, type SceneMessage } from '../../model/scene.ts';
 import { votedValue } from '../../model/votes.ts';
 import { reducedMotion } from '../theme.ts';
 import { along, progressOf, spread, type Layout } from './geometry.ts';
@@ -99,7 +99,7 @@ export function Messages({ scene, layout, clock, controls }: Props) {
               <path d="M-5 0H5M1 -4L5 0L1 4" />
             </svg>
             {`${mark}${forgery === null ? '' : '⚑ '}${abbreviated(scene, type)} `}
-            {shortened(carries.replace(`${type} `, ''), LONGEST_CONTENT)}
+            {shortened(afterType(type, carries), LONGEST_CONTENT)}
           </span>
         );
       })}

@@ -11,7 +11,8 @@ interface Shown {
   readonly broken: Run;
   /** The same schedule with the rule, as far as it is possible. */
   readonly correct: Run;
-  readonly bug: string;
+  /** Null if no rule is switched off. */
+  readonly bug: string | null;
   readonly origin: string;
 }
 
@@ -36,15 +37,15 @@ function withRule(correct: Run, { step, differs }: Turn): string {
 function linesAt(step: number): string[] {
   if (narrated.value === null) return [];
   const { broken, correct, turn, bug, origin } = narrated.value;
-  if (step < 0) return [`The bug: ${bug}`, origin];
+  if (step < 0) return [bug === null ? 'No rule is switched off.' : `The bug: ${bug}`, origin];
   const { violation, count } = broken.store;
-  const needsFacts = step === count - 1 && conflictOf(broken) === null;
+  const facts = step === count - 1 && conflictOf(broken) === null ? (violation?.facts ?? []) : [];
   return [
     sentencesAt(broken, step),
     ...(step === turn?.step
       ? [`▲ Here the missing rule matters. With it, ${withRule(correct, turn)}.`]
       : []),
-    ...(needsFacts ? [`In the end: ${violation?.facts.map(({ text }) => text).join('; ')}.`] : []),
+    ...(facts.length > 0 ? [`In the end: ${facts.map(({ text }) => text).join('; ')}.`] : []),
   ];
 }
 

@@ -2,7 +2,7 @@
 import type { Panel } from '../../../../engine/index.ts';
 import { placeLabels, type Label, type Segment } from '../../model/diagram-labels.ts';
 import { termColour } from '../../model/palette.ts';
-import type { Scene } from '../../model/scene.ts';
+import { afterType, type Scene } from '../../model/scene.ts';
 import type { Sequence, SequenceArrow } from '../../model/sequence.ts';
 import { CHARACTER } from './cell.tsx';
 import type { Field, Point } from './geometry.ts';
@@ -173,7 +173,9 @@ function stageLabels({ scene, sequence: { arrows } }: Props, place: Scale): Labe
     if (arrow.share < share) return [];
     const name = named.has(type) ? '' : abbreviated(scene, type);
     named.add(type);
-    const text = isRefusal(arrow) ? '✗' : shortened(`${name} ${carries}`.trim(), LONGEST_LABEL);
+    const text = isRefusal(arrow)
+      ? '✗'
+      : shortened(`${name} ${afterType(name, carries)}`.trim(), LONGEST_LABEL);
     return text === '' ? [] : [{ text, kind: 'type', places: [pointOn(arrow, share, place)] }];
   });
 }
@@ -192,7 +194,7 @@ function reportLabels({ scene, sequence: { arrows } }: Props, place: Scale): Lab
       Array.from({ length: gaps }, (_, gap) => (gap + height) / gaps),
     );
     return {
-      text: shortened(`${type} ${content}`.trim(), longest),
+      text: shortened(`${type} ${afterType(type, content)}`.trim(), longest),
       kind: emphasis ?? 'type',
       places: shares.map((share) => pointOn(arrow, share, place)),
       avoids: arrows.filter((other) => other !== arrow).map((other) => segmentOf(other, place)),

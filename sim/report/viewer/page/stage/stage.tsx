@@ -5,6 +5,7 @@ import { distinctText } from '../../../../../protocols/common/index.ts';
 import type { HiddenPart, PicturePart } from '../../model/lesson.ts';
 import type { Conflict, Scene } from '../../model/scene.ts';
 import { Brand } from '../brand.tsx';
+import { isForField } from '../field-keys.ts';
 import { reveal } from '../reveal.ts';
 import { nextTheme, theme } from '../theme.ts';
 import { ActionBar } from './action-bar.tsx';
@@ -58,7 +59,12 @@ export function Stage(props: Props) {
     reveal(picture.current, props.part ? PARTS[props.part] : otherwise);
   }, [props.beat, props.isSettled]);
   return (
-    <main class="stage" data-settled={props.isSettled} onMouseDown={keepKeys}>
+    <main
+      class="stage"
+      data-settled={props.isSettled}
+      onMouseDown={keepKeys}
+      onChange={leaveCheckbox}
+    >
       <header class="masthead bar">
         <Brand />
         {props.header}
@@ -145,7 +151,7 @@ function onKey(event: KeyboardEvent): void {
   const { key, target } = event;
   if (event.defaultPrevented) return;
   if (event.ctrlKey || event.metaKey || event.altKey || !(target instanceof HTMLElement)) return;
-  if (target.matches('input:not([type=range], [type=radio], [type=checkbox]), select')) {
+  if (isForField(event)) {
     if (key === 'Escape') target.blur();
     return;
   }
@@ -167,6 +173,12 @@ function keepKeys(event: MouseEvent): void {
   if ((event.target as Element).closest('button, .ring') === null) return;
   event.preventDefault();
   if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
+}
+
+/** So would a checkbox, which a click on its label gives the focus too. */
+function leaveCheckbox({ target }: Event): void {
+  const box = target as HTMLElement;
+  if (box.matches('[type=checkbox]:not(:focus-visible)')) box.blur();
 }
 
 const LAMPS = { holds: '✓', violated: '✗', unknown: '○' } as const;

@@ -10,9 +10,9 @@ import { sentencesAt } from '../../model/sentences.ts';
 import { sequenceAt } from '../../model/sequence.ts';
 import { isElectionTimer, type Scene, type SceneNode } from '../../model/scene.ts';
 import { cutsAt, lampsAt, messagesAt, withNodes } from '../../model/trace-scene.ts';
-import { active, go, isPlaying, lesson, notice, show, source } from '../app-state.ts';
+import { active, go, isPlaying, lesson, notice } from '../app-state.ts';
 import { CourseLinks } from '../course-links.tsx';
-import { describeEvent } from '../describe-event.ts';
+import { describeEvent } from '../../model/describe-event.ts';
 import { canFork, forget, forkProblem, forkWith, isRunning } from '../fork-state.ts';
 import { LessonBar } from '../lesson-bar.tsx';
 import { beat, explainedPart, focused, isAsking, isNarrating, toBeat } from '../lesson-state.ts';
@@ -21,6 +21,8 @@ import { replayed, replayProblem, stillScene } from '../replayed.ts';
 import { RuleLine } from '../rule-line.tsx';
 import { nameOfRun } from '../title.tsx';
 import { Keyed } from './action-bar.tsx';
+import { backToLive } from './explain.ts';
+import { isLive } from './live-state.ts';
 import { shortened } from './messages.tsx';
 import { narrated, Narration } from './narration.tsx';
 import { clock, isAtRest, isStageOpen, jumpTo, shownStep } from './playhead.ts';
@@ -117,7 +119,6 @@ export function TraceStage({ pane }: { pane: TracePane }) {
 }
 
 function Header({ pane }: { pane: TracePane }) {
-  const { live } = source.value;
   const playing = lesson.value;
   const back = () => {
     forget();
@@ -132,8 +133,8 @@ function Header({ pane }: { pane: TracePane }) {
           back to the first run
         </Keyed>
       )}
-      {live !== undefined && (
-        <Keyed keyName="v" run={() => show([])}>
+      {isLive.value && (
+        <Keyed keyName="v" run={backToLive}>
           back to the live cluster
         </Keyed>
       )}
@@ -151,7 +152,7 @@ function captionOf(pane: TracePane, step: number, isCalm: boolean) {
   if (isCalm || narrated.value !== null) return null;
   if (step < pane.store.first) return 'Before the first event.';
   if (lesson.value !== null) return shortened(sentencesAt(pane, step), 230);
-  return shortened(describeEvent(pane, pane.store.event(step)).text, 230);
+  return shortened(describeEvent(pane.store, pane.store.event(step)).text, 230);
 }
 
 function Timeline({ pane, isShown }: { pane: TracePane; isShown: boolean }) {

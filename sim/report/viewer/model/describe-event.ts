@@ -4,13 +4,14 @@ import { faultText, withForgedFields } from '../../../faults/index.ts';
 import {
   consequences,
   milliseconds,
+  nameOf,
   resolvedLabel,
   shownWords,
   type TraceEvent,
 } from '../../../trace/index.ts';
-import { withOwnChanges } from '../model/own-terms.ts';
-import { forgeryOf } from '../model/trace-scene.ts';
-import type { TracePane } from './pane.ts';
+import { withOwnChanges } from './own-terms.ts';
+import type { Store } from './store.ts';
+import { forgeryOf } from './trace-scene.ts';
 
 export interface EventDescription {
   readonly glyph: string;
@@ -20,9 +21,13 @@ export interface EventDescription {
   readonly tone: 'violation' | 'fault' | 'lost' | 'leader' | 'client' | 'disk' | 'plain';
 }
 
-export function describeEvent(pane: TracePane, event: TraceEvent): EventDescription {
-  const { header, summary } = pane.store;
-  const text = faultIn(pane, event) ?? withArrow(labelIn(pane, event));
+interface RowCells extends Pick<EventDescription, 'tone'> {
+  readonly cells: readonly [step: string, time: string, glyph: string, text: string, rest: string];
+}
+
+export function describeEvent(store: Store, event: TraceEvent): EventDescription {
+  const { header, summary } = store;
+  const text = faultIn(store, event) ?? withArrow(labelIn(store, event));
   const rest = consequences(header, withOwnChanges(event)).join('  ');
   const isLeader = summary.elections.includes(event.index);
   if (event.violation !== undefined) return { glyph: '▲!', text, rest, tone: 'violation' };
@@ -45,16 +50,22 @@ export function describeEvent(pane: TracePane, event: TraceEvent): EventDescript
   }
 }
 
+/** The cells of an event's row, in their order. The filter searches the same. */
+export function rowCells(store: Store, event: TraceEvent): RowCells {
+  const { glyph, text, rest, tone } = describeEvent(store, event);
+  return { cells: [`${event.index}`, milliseconds(event.at), glyph, text, rest], tone };
+}
+
 /** What a fault did, as a sentence; null for other events. */
-function faultIn({ store }: TracePane, { fault, logs = [] }: TraceEvent): string | null {
+function faultIn(store: Store, { fault, logs = [] }: TraceEvent): string | null {
   if (fault === undefined) return null;
   const logged = logs.map(({ event }) => event);
   return faultText(withForgedFields(fault as FaultAction, logged), store.header.nodes.length);
 }
 
 /** The label of an event; a forged message also names its changed fields. */
-function labelIn(pane: TracePane, event: TraceEvent): string {
-  const forgery = event.kind === 'fault' ? null : forgeryOf(pane.store, event.cause);
+function labelIn(store: Store, event: TraceEvent): string {
+  const forgery = event.kind === 'fault' ? null : forgeryOf(store, event.cause);
   if (forgery === null) return resolvedLabel(event);
   return `⚑ ${event.stem} (${forgery}) ${shownWords(event)}`.trimEnd();
 }
@@ -65,9 +76,9 @@ export function withArrow(label: string): string {
 }
 
 /** `step 61, 118.000ms, n1: violation raft/election-safety, …` */
-export function screenReaderText(pane: TracePane, event: TraceEvent): string {
-  const { text, rest } = describeEvent(pane, event);
-  const name = pane.nameOf(event.actor);
+export function screenReaderText(store: Store, event: TraceEvent): string {
+  const { text, rest } = describeEvent(store, event);
+  const name = nameOf(store.header, event.actor);
   const bad = event.violation === undefined ? '' : `violation ${event.violation.invariant}, `;
   return `step ${event.index}, ${milliseconds(event.at)}, ${name}: ${bad}${text} ${rest}`.trim();
 }
