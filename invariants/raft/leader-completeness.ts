@@ -147,7 +147,6 @@ function compare(world: WorldView, commit: Commit, leader: Leader): Finding | nu
   const when = `committed in term ${inTerm}`;
   return {
     message: `${name} leads term ${leader.term} without ${entry}, which ${who} ${when}`,
-    aliases: [{ message: `${name}, leader of term ${leader.term}, lacks index ${index}, ${when}` }],
     facts: aboutEntry(index, [
       { text: `${who} commits ${entry}`, node: who, event: commit.event },
       { text: `${name} now leads with ${instead}`, node: name, event: leader.event },

@@ -158,9 +158,7 @@ function replacing(all: readonly Commitment[], one: Commitment): Commitment[] {
 function brokenPromise(step: Step, position: string, vote: Cast, promise: Ballot): Finding {
   const name = step.world.nodeIds[vote.node];
   const facts = [voteFact(step, position, vote)];
-  const deed = `${name} accepts ${ballotText(vote.ballot)} after it has promised`;
-  const message = `${deed} or accepted ${ballotText(promise)}`;
-  // An entry of `known` may quote the earlier wording.
-  const aliases = [{ message: `${deed} ${ballotText(promise)}` }];
-  return { key: 'promise broken', message, facts, aliases };
+  const deed = `${name} accepts ${ballotText(vote.ballot)}`;
+  const message = `${deed} after it has promised or accepted ${ballotText(promise)}`;
+  return { key: 'promise broken', message, facts };
 }

@@ -1,7 +1,4 @@
-/**
- * What earlier releases called a failure. Entries of `known`, regression files, traces and journals
- * still have those keys and messages, and must keep matching.
- */
+/** The keys that a failure had before. Regression files, traces and journals still have them. */
 import { isNarrowedFrom, NO_CATCH } from './identity.ts';
 import type { Alias } from './monitor.ts';
 
@@ -10,21 +7,11 @@ interface Named {
   readonly key?: string | undefined;
   readonly aliases?: readonly Alias[] | undefined;
   readonly formerKey?: string | undefined;
-  readonly oldestKey?: string | undefined;
-  readonly formerMessage?: string | undefined;
 }
 
-/** The aliases of a failure. Stored files and users' monitors may have them as single fields. */
-export function aliasesOf(failure: Named): readonly Alias[] {
-  const { aliases, formerKey, oldestKey, formerMessage } = failure;
-  if (Array.isArray(aliases)) return aliases as readonly Alias[];
-  const keys = [formerKey, oldestKey].filter((key) => typeof key === 'string');
-  const messages = typeof formerMessage === 'string' ? [{ message: formerMessage }] : [];
-  return [...keys.map((key) => ({ key })), ...messages];
-}
-
-export function aliasKeysOf(failure: Named): string[] {
-  return aliasesOf(failure).flatMap(({ key }) => key ?? []);
+/** A stored failure with a single alias has only `formerKey`. */
+export function aliasKeysOf({ aliases, formerKey }: Named): string[] {
+  return aliases?.map(({ key }) => key) ?? (formerKey === undefined ? [] : [formerKey]);
 }
 
 /** The fields that store these keys. A single key is written as earlier releases read it. */

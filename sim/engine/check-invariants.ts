@@ -219,7 +219,7 @@ function violationFrom(
     return null;
   }
   const { happened, stack: _stack, others: _others, anomaly: _anomaly, ...worded } = finding;
-  const { aliases: _aliases, formerMessage: _message, endsRun: _endsRun, ...found } = worded;
+  const { aliases: _aliases, endsRun: _endsRun, ...found } = worded;
   const isEarlier = happened !== undefined && happened.event < world.eventIndex;
   const place = isEarlier
     ? { event: happened.event, at: Math.min(happened.at, world.now), node: null }

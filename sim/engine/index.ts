@@ -11,7 +11,7 @@ export { clone, deepFreeze, isForkable, merged, pick } from './clone.ts';
 export { acrossBorder, isOfUser, SentCopies, sharingIn, stateCopyOf, type Copy } from './copies.ts';
 export { sentCopiesFor } from './copies.ts';
 export { noteUnchecked, uncheckedOf } from './unchecked.ts';
-export { admitRequest, formerMessages } from './nodes/dispatch.ts';
+export { admitRequest } from './nodes/dispatch.ts';
 export { canonical, isEqual } from './equal.ts';
 export { erase } from './erase.ts';
 export { escapeHtml } from './escape-html.ts';
@@ -32,7 +32,7 @@ export { fingerprintText } from './fingerprint.ts';
 export { finish, hashPlain, hex32, mix, mixNumber, mixString } from './hash.ts';
 export { failureId, failureKey, legacyKindOf, withoutValues } from './identity.ts';
 export { isNarrowedFrom, narrowedKey, NO_CATCH, NO_LISTENER } from './identity.ts';
-export { aliasesOf, aliasKeysOf, isFormerKey, storedAliases } from './aliases.ts';
+export { aliasKeysOf, isFormerKey, storedAliases } from './aliases.ts';
 export type { Alias } from './monitor.ts';
 export type { FaultSpan, KnownEffects } from './world-interface.ts';
 export {

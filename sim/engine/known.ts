@@ -1,5 +1,5 @@
 /** The failures that a scenario accepts, and those of them that a run has had. */
-import { aliasesOf, aliasKeysOf } from './aliases.ts';
+import { aliasKeysOf } from './aliases.ts';
 import { failureKey } from './identity.ts';
 import type { Finding, Violation } from './monitor.ts';
 import type { FaultAction, Struck } from './event.ts';
@@ -65,11 +65,6 @@ function matchesKey({ key: listed, maskSecrets }: KnownEntry, key: string): bool
   return maskSecrets(listed) === maskSecrets(key);
 }
 
-/** Up to 0.11.0, the sentences about a history had no quotes around a text such as "4". */
-function alsoWithoutQuotes(text: string): string[] {
-  return [text, text.replaceAll(/"([\w.-]+)"/g, '$1')];
-}
-
 /** `struck`: the faults before the failure. */
 export function accepts(
   entry: KnownEntry,
@@ -81,15 +76,12 @@ export function accepts(
   if (entry.invariant !== invariant && !entry.numbered?.includes(invariant)) return false;
   if (entry.program !== undefined && entry.program !== program) return false;
   const { anomaly, message, stack } = finding;
-  const keys = [failureKey(finding), aliasKeysOf(finding), anomaly?.mayBe ?? []].flat();
+  // The alias of an anomaly names its check, so it would accept every anomaly.
+  const keys = [failureKey(finding), ...(anomaly?.mayBe ?? aliasKeysOf(finding))];
   if (!keys.some((key) => matchesKey(entry, key))) return false;
   if (entry.faults !== undefined && !faultsIn(entry, struck).some((one) => one.isListed))
     return false;
-  const earlier = aliasesOf(finding).map((alias) => alias.message);
-  const ofHistory = anomaly ? [message, anomaly.formerMessage].flatMap(alsoWithoutQuotes) : [];
-  return [message, stack, ...earlier, ...ofHistory].some((text) =>
-    text?.includes(entry.message ?? ''),
-  );
+  return [message, stack].some((text) => text?.includes(entry.message ?? ''));
 }
 
 interface EarlierFault {
@@ -141,15 +133,8 @@ export function struckUntil(last: Struck | null, at: number): Struck | null {
   return struck;
 }
 
-/** An entry of version 0.6.0 still ends its run, or a consequence might now fail the test. */
-export function continuesAfter(entry: KnownEntry, finding: Finding): boolean {
-  const { anomaly, endsRun } = finding;
-  if (endsRun === true) return false;
-  const [alias] = aliasKeysOf(finding);
-  const { key = alias, message = '' } = entry;
-  const former = anomaly ? alsoWithoutQuotes(anomaly.formerMessage) : [];
-  const isFormer = key === alias && former.some((text) => text.includes(message));
-  return entry.continue ?? (anomaly !== undefined && !isFormer);
+export function continuesAfter(entry: KnownEntry, { anomaly, endsRun }: Finding): boolean {
+  return endsRun !== true && (entry.continue ?? anomaly !== undefined);
 }
 
 /** The violation, if it fails a test. */

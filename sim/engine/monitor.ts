@@ -27,10 +27,9 @@ export interface ShownOperation {
   readonly isInConflict: boolean;
 }
 
-/** The key or the message that a failure had in an earlier release. */
+/** A key that a failure had in an earlier release, or that it shares with others. */
 export interface Alias {
-  readonly key?: string | undefined;
-  readonly message?: string | undefined;
+  readonly key: string;
 }
 
 /** A violation of an invariant, as plain data. */
@@ -72,17 +71,11 @@ export interface Finding {
   readonly witness?: Plain;
   /** The same for each run with this bug. Default: the message without its values. */
   readonly key?: string;
-  /** Entries of `known` and stored failures match these too. Add new ones at the end. */
+  /** Stored failures match these too. So do entries of `known`, except for an anomaly. */
   readonly aliases?: readonly Alias[];
-  /** @deprecated Use `aliases`. */
-  readonly formerKey?: string;
-  /** @deprecated Use `aliases`. */
-  readonly oldestKey?: string;
-  /** @deprecated Use `aliases`. */
-  readonly formerMessage?: string;
   readonly operations?: readonly ShownOperation[];
-  /** Of a history: its message in version 0.6.0, and further keys that it does not rule out. */
-  readonly anomaly?: { readonly formerMessage: string; readonly mayBe: readonly string[] };
+  /** Of a history: further keys that it does not rule out. */
+  readonly anomaly?: { readonly mayBe: readonly string[] };
   /** Of a crash. The `message` of an entry of `known` may be a part of it. */
   readonly stack?: string;
   /** See `Violation`. */

@@ -46,10 +46,11 @@ test('a late setImmediate is not told as the timer in whose event it runs', asyn
   expect(text).not.toContain('idle timer of 3000 ms fires');
 });
 
-test('`known` accepts a timeout by the key that 0.12.0 gave it', async () => {
+test('`known` accepts a timeout by its key', async () => {
   const source = moduleWith("setTimeout(function ask() { host.call(host.peers[0], 'a', 1); }, 5);");
   const key =
-    'call-timeout: host.call: # has not answered Message within #, and the caller must catch that';
+    'call-timeout: host.call: # has not answered Message within #, ' +
+    'and this error was not caught, or was thrown again';
   const known = [{ invariant: 'protocol/handlers-do-not-throw', key }];
   expect((await run(source)).text).toContain('was not caught, or was thrown again');
   const { code, text } = await run(source, { known });

@@ -150,16 +150,15 @@ test('`no valid order` does not accept a stale read that comes before it', () =>
 });
 
 test.each([
-  ['read 4', true],
+  ['read 4', false],
   ['read "4"', true],
-  ['read 5', false],
 ])('does the message %s in `known` match a read of the text 4? %s', (message, isAccepted) => {
   const history = historyOf([[{ type: 'read', key: 'x' }, '4']]);
   const question = questionOf(history, map());
   const anomaly = anomalyOf(question.judge(history), question);
   const finding = findingOfAnomaly(anomaly, { history, textOf: () => '', withOthers: false });
   expect(accepts({ invariant: 'a', message }, 'a', finding), finding.message).toBe(isAccepted);
-  expect(continuesAfter({ invariant: 'a', message: '→ 4' }, finding)).toBe(false);
+  expect(continuesAfter({ invariant: 'a', message }, finding)).toBe(true);
 });
 
 test('a model with costly steps spends them on a minimal counterexample', () => {

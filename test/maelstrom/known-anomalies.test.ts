@@ -87,13 +87,8 @@ slow('the warning of an entry says what else it may have accepted', async () => 
   );
 });
 
-slow.each([
-  { invariant, key: 'order' },
-  { invariant, key: 'order', message: 'no order that respects this' },
-])('the entry %j of version 0.6.0 matches, with a notice', async (entry) => {
-  const { outcome, warnings = [] } = await run([entry]);
-  expect(outcome).toBe('passed');
-  expect(warnings.map(({ code }) => code)).toContain('known-too-wide');
+slow('the name of a check is the key of no anomaly', async () => {
+  expect(await run([{ invariant, key: 'order' }])).toMatchObject({ outcome: 'failed' });
 });
 
 test.each([

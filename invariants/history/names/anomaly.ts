@@ -27,7 +27,7 @@ export interface Anomaly {
   readonly conflict?: readonly number[];
   /** Other names that the history neither proves nor rules out. */
   readonly mayBe?: readonly string[];
-  /** As in version 0.6.0. The default key is the witness of its finding. */
+  /** Its key in the files of version 0.6.0. Default: the witness of its finding. */
   readonly alias?: Alias;
   /** Finds the further anomalies of the history, which may take many checks. */
   readonly others?: () => readonly Anomaly[];

@@ -30,13 +30,12 @@ export function findingOfAnomaly<Input, Output>(
   display: Display<Input, Output>,
 ): Finding {
   const { history, witness, textOf, factOf, mostFacts = Infinity } = display;
-  const aliasMessage = anomaly.alias?.message ?? anomaly.message;
   const aliasKey = witness ?? anomaly.alias?.key ?? anomaly.key;
   const findingOf = (one: Anomaly): Finding => ({
     message: one.message,
     key: one.key,
     aliases: [{ key: one.alias?.key ?? aliasKey }],
-    anomaly: { formerMessage: one.alias?.message ?? aliasMessage, mayBe: one.mayBe ?? [] },
+    anomaly: { mayBe: one.mayBe ?? [] },
     facts: one.positions.slice(-mostFacts).map((position) => {
       const operation = item(history, position);
       const event = operation.completeEvent ?? operation.invokeEvent ?? 0;

@@ -25,7 +25,6 @@ export function anomalyOf(result: CheckResult, question: Question): Anomaly {
   const lost = [...reads.values()].find(({ key }) => key === LOST_WRITE);
   return {
     ...(lost !== undefined && first.mayBe?.includes(LOST_WRITE) ? lost : first),
-    alias: { message: found.because.join(' ') || UNEXPLAINED },
     others: () => [...reads.values(), ...remaining(result, question, reads)],
   };
 }

@@ -108,24 +108,15 @@ function isPromise(value: unknown): boolean {
   return typeof value === 'object' && value !== null && 'then' in value;
 }
 
-/** The messages that earlier releases gave to errors which Schism has worded. */
-export const formerMessages = new WeakMap<Error, string>();
-
 /** `n3 threw on AppendEntries: …`. It is a violation, because a real process would crash. */
 export function threwOn(world: World, event: PendingEvent, error: unknown): Finding {
   const { actor, kind, name, payload } = event;
   const text = error instanceof Error ? error.message : String(error);
-  const former = error instanceof Error ? formerMessages.get(error) : undefined;
   const thrownBy = (who: string | undefined, what: string): Finding => ({
     message: `${who} threw on ${what}: ${text}`,
     facts: [],
     witness: what,
     key: withoutValues(`${what}: ${text}`),
-    ...(former !== undefined && {
-      aliases: [
-        { key: withoutValues(`${what}: ${former}`), message: `${who} threw on ${what}: ${former}` },
-      ],
-    }),
   });
   if (kind === EventKind.fault) return thrownBy('a node', (payload as FaultAction).kind);
   const who = actor < world.nodes.length ? world.nodeIds[actor] : 'a client';

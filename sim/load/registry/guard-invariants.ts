@@ -1,5 +1,4 @@
 /** Wraps a user's invariants, so that an exception or an invalid finding names its invariant. */
-import { aliasesOf, type Alias } from '../../engine/index.ts';
 import type { Fact, Finding, Invariant, Monitor, WorldView } from '../../engine/index.ts';
 import { warningsOfMonitor, type Warning } from '../../engine/index.ts';
 import { needsWholePhase } from '../../faults/index.ts';
@@ -131,11 +130,6 @@ class GuardedMonitor implements Monitor {
   }
 }
 
-function isAlias(alias: Alias | null): boolean {
-  const given = [alias?.key, alias?.message].filter((text) => text !== undefined);
-  return given.length > 0 && given.every((text) => typeof text === 'string');
-}
-
 /** Validates a finding, and drops the properties that a trace does not store. */
 function verdictOf(found: Finding | null): Finding | null {
   if (found === null) return null;
@@ -144,9 +138,9 @@ function verdictOf(found: Finding | null): Finding | null {
   }
   const { invariant, message, witness, happened, key, stack, others } = found;
   const { anomaly, operations, lacksHandler, endsRun } = found;
-  const aliases = aliasesOf(found).filter(isAlias);
+  const aliases = [found.aliases ?? []].flat().filter((one) => typeof one?.key === 'string');
   // Built-in checks of histories pass through here too. A user's `operations` may be anything.
-  const isOfHistory = typeof anomaly?.formerMessage === 'string' && operations !== undefined;
+  const isOfHistory = Array.isArray(anomaly?.mayBe) && operations !== undefined;
   const isDated =
     happened && [happened.event, happened.at].every((n) => Number.isInteger(n) && n >= 0);
   const facts = (found.facts as readonly Partial<Fact>[]).map(({ text, node, event }) => {

@@ -1,5 +1,5 @@
 /** Decides whose fault an error is: that of the user's function, or of the class under test. */
-import { formerMessages, ModuleError, NotSimulatedError } from '../../engine/index.ts';
+import { ModuleError, NotSimulatedError } from '../../engine/index.ts';
 import type { CallSource } from '../../engine/index.ts';
 import type { ClassCode } from './code.ts';
 import { exportLineIn, isInDefaultExport } from './outline.ts';
@@ -8,8 +8,6 @@ export const CREATE = 'the default export';
 
 /** Ends the message of a timeout that has ended its node. The caller may have passed it on. */
 export const UNHANDLED_TIMEOUT = ', and this error was not caught, or was thrown again';
-/** Up to version 0.12.0. Entries of `known` and regression files still have it. */
-const FORMER_UNHANDLED_TIMEOUT = ', and the caller must catch that';
 
 const FRAME = /^ +at (?:(.*) \()?(.+?):(\d+):\d+\)?$/m;
 const SLIP = /^(?:TypeError|ReferenceError|SyntaxError)\b/;
@@ -49,10 +47,7 @@ export function uncaught(code: ClassCode, stack: string): Error {
   const isInFunction = file === code.file && isInDefaultExport(code.text, Number(line));
   const isOwn = isInFunction && (isSlip(stack) || isReceive);
   if (isOwn) return mistake(code, name === 'receive' || name === 'submit' ? name : CREATE, stack);
-  const error = withoutFrames(new Error(stack.replace(/^Error: /, '')));
-  const former = error.message.replace(UNHANDLED_TIMEOUT, FORMER_UNHANDLED_TIMEOUT);
-  if (former !== error.message) formerMessages.set(error, former);
-  return error;
+  return withoutFrames(new Error(stack.replace(/^Error: /, '')));
 }
 
 /** The frames of the user's code that are on the stack now. */

@@ -130,8 +130,11 @@ class HistoryMonitor implements Monitor {
       isLinearizable: this.check === checkLinearizable,
     });
     // In version 0.6.0 the key was the message, in which the client `script` counted as a value.
-    const key = withoutValues(anomaly.alias?.message?.replaceAll(/\bscript\b/g, '#') ?? '');
-    const keyed = { ...anomaly, alias: { ...anomaly.alias, key } };
+    const because = result.counterexample?.because.join(' ') ?? '';
+    const keyed = {
+      ...anomaly,
+      alias: { key: withoutValues(because.replaceAll(/\bscript\b/g, '#')) },
+    };
     const finding = findingOfAnomaly(keyed, {
       history,
       textOf: (one) => describeOperation(one, model),

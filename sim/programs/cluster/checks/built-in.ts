@@ -47,9 +47,8 @@ function failedExit(
   const why = isStuck ? ': it hangs in a top-level await, with nothing left to run' : '';
   const message = `${node} ${summary ?? what}${why}`;
   const facts = [{ text: error ?? `exit code ${code}`, node, event }];
-  const { aliases = [], ...identity } = crashIdentity(program, ended, life.lastTick, life);
-  const messages = life.lastTick.crash ? [{ message: `${node} ${ended.summary}` }] : [];
-  return { message, facts, ...identity, aliases: [...aliases, ...messages], endsRun: true };
+  const identity = crashIdentity(program, ended, life.lastTick, life);
+  return { message, facts, ...identity, endsRun: true };
 }
 
 class Exits implements Monitor {

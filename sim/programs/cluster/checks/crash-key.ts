@@ -101,7 +101,7 @@ export function crashIdentity(program: string, end: End, tick?: Outputs, life?: 
   // Up to version 0.7.0, the key came from the handler, or from an error that was logged before.
   const former = identityAsPrinted(program, end, tick);
   if (key === former.key) return former;
-  return { key, aliases: [{ key: former.key }], stack: `${stack}\n${former.stack}` };
+  return { key, aliases: [{ key: former.key }], stack };
 }
 
 /** What identifies an uncaught error of the last tick of `life`. */

@@ -193,7 +193,7 @@ function findingOf(error: unknown): Finding {
     ...whole,
     ...(i > 0 && message !== null && { message: textOfDifference(difference, source[0] ?? '') }),
     key: narrowedKey(key, [difference.kind]),
-    aliases: [{ key, message: whole.message }],
+    aliases: [{ key }],
   }));
   return main === undefined ? whole : { ...main, others };
 }

@@ -15,7 +15,7 @@ interface ServerExit extends Cause {
   readonly server: RunningServer;
   readonly isExpected: boolean;
   readonly key: string;
-  /** What version 0.6.0 said, if that lacked the reason. Stored entries still match it. */
+  /** What version 0.6.0 said, if that lacked the reason. Stored failures have that key. */
   readonly former?: Pick<ServerExit, 'key' | 'text'>;
   /** How its handler of a fatal signal has ended it. Up to 0.7.0, that was taken for the crash. */
   readonly ofHandler?: ServerExit;
@@ -181,9 +181,9 @@ export function evidenceOf({ exit, event }: Logged): Omit<Finding, 'message'> {
   // Stored traces compare the witness, so it stays that of the first version.
   const earlier = ofHandler ?? exit;
   const witness = withoutNumbers((earlier.former ?? earlier).text);
-  const stack = [exit, ofHandler ?? []].flat().flatMap(textsOf).join('\n');
+  const stack = textsOf(exit).join('\n');
   const aliases = [ofHandler?.key, earlier.former?.key]
-    .filter((one) => one !== undefined && one !== key)
+    .filter((one): one is string => one !== undefined && one !== key)
     .map((one) => ({ key: one }));
   return { facts, witness, key, stack, aliases };
 }
@@ -194,11 +194,8 @@ function textsOf({ text, details }: ServerExit): string[] {
 }
 
 function findingOf(logged: Logged): Finding {
-  const { server, text, ofHandler } = logged.exit;
-  const { host } = server.node;
-  const { aliases = [], ...evidence } = evidenceOf(logged);
-  const messages = ofHandler ? [{ message: `${host} ${ofHandler.text}` }] : [];
-  return { message: `${host} ${text}`, ...evidence, aliases: [...aliases, ...messages] };
+  const { server, text } = logged.exit;
+  return { message: `${server.node.host} ${text}`, ...evidenceOf(logged) };
 }
 
 const isCrash = (world: World, one: Logged): boolean =>

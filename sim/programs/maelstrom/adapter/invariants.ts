@@ -134,7 +134,7 @@ function mustWait({ config }: World, { test }: WorkloadDriver, finding: Finding 
   const id = `workload/${test.config.kind}`;
   const entries = config.known?.filter(({ invariant }) => invariant === id) ?? [];
   if (entries.length === 0) return (finding.anomaly?.mayBe.length ?? 0) > 0;
-  // An entry of version 0.6.0, or with `continue: false`, ends the run at once.
+  // An entry with `continue: false` ends the run at once.
   return entries.every((entry) => !accepts(entry, id, finding) || continuesAfter(entry, finding));
 }
 

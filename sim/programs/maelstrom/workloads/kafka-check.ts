@@ -4,7 +4,6 @@
  */
 import { APPLIED_TWICE, DIRTY_READ, firstOf } from '../../../../invariants/history/index.ts';
 import { INVENTED_VALUE, LOST_WRITE, named } from '../../../../invariants/history/index.ts';
-import { withoutValues } from '../../../engine/index.ts';
 import type { Plain } from '../../../engine/index.ts';
 import type { ClientHistory } from '../../../history/index.ts';
 import type { Anomaly, Body, Verdict } from './workload.ts';
@@ -50,18 +49,8 @@ function entriesOf({ input, output }: ClientHistory[number], position: number): 
 const COMMIT_AHEAD = 'uncommitted offset';
 const SKIPPED = 'skipped message';
 
-/** How messages, and so keys, began in version 0.6.0, if not with the name. */
-const formerStarts: Readonly<Record<string, string>> = {
-  [APPLIED_TWICE]: 'duplicate: ',
-  [DIRTY_READ]: 'aborted read: ',
-  [SKIPPED]: 'lost write: ',
-  [INVENTED_VALUE]: '',
-  [COMMIT_AHEAD]: '',
-};
-
 function anomalyOf(name: string, text: string, ...positions: number[]): Anomaly {
-  const message = (formerStarts[name] ?? `${name}: `) + text;
-  return { ...named(name, text, positions), alias: { key: withoutValues(message), message } };
+  return named(name, text, positions);
 }
 
 /** Fills `logs`. */
