@@ -1,6 +1,5 @@
 /** The table of all that `--strategy` accepts. */
 import { arms, strategiesIgnoringModel, type SearchStrategy } from '../../sim/search/index.ts';
-import * as aliases from '../../sim/search/strategies/aliases.ts';
 import { byText, quoted, table } from './markdown.ts';
 
 const DESCRIPTIONS: Readonly<Record<string, string>> = {
@@ -76,10 +75,6 @@ export function strategies(): string {
 }
 
 function descriptionOf(strategy: SearchStrategy): string {
-  const original = arms.find((other) => other.begin === strategy.begin);
-  if (original && Object.values(aliases).includes(strategy)) {
-    return `Another name for ${quoted([original.name])}.`;
-  }
   const description = DESCRIPTIONS[strategy.name];
   if (description === undefined) {
     throw new Error(`describe the strategy ${strategy.name} in scripts/reference/strategies.ts`);

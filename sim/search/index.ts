@@ -24,7 +24,6 @@ export { quorums, randomWalk } from './strategies/untimed.ts';
 export { defaultProbes, type Probe } from './probes.ts';
 export { StepNotes, TapeStrategy } from './record.ts';
 export { defaultScope, faultless, scopeFor, type Scope } from './scope.ts';
-export { branch, byzantineRounds, coverageGuided } from './strategies/aliases.ts';
 export { CrashPoints } from './strategies/crash-points.ts';
 export { crashes } from './strategies/crashes.ts';
 export { Follow } from './strategies/follow.ts';

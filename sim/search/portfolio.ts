@@ -9,7 +9,6 @@ import { attack } from './attack/index.ts';
 import { futures } from './futures/index.ts';
 import { walks } from './light/index.ts';
 import { aimed } from './strategies/aimed.ts';
-import { branch, byzantineRounds, coverageGuided } from './strategies/aliases.ts';
 import { byzantineProgress } from './strategies/byzantine-progress.ts';
 import { crashes } from './strategies/crashes.ts';
 import { crashPoints } from './strategies/crash-points.ts';
@@ -150,9 +149,6 @@ export const arms: readonly SearchStrategy[] = [
   walks,
   adversary,
   seededAdversary,
-  branch,
-  byzantineRounds,
-  coverageGuided,
   stalls,
   extraFaults,
 ];

@@ -9,7 +9,6 @@ import { failureOf, searchOf, shrinkRequestOf } from '../../sim/pipeline/index.t
 import { subjectOf } from '../../sim/load/run/subject.ts';
 import { shrink } from '../../sim/search/shrink/index.ts';
 import {
-  byzantineRounds,
   defaultPortfolio,
   explore,
   SearchContext,
@@ -18,6 +17,7 @@ import {
   ScopedBounds,
   weightsOf,
 } from '../../sim/search/index.ts';
+import { rounds } from '../../sim/search/strategies/untimed.ts';
 import { slow } from '../helpers/slow.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 
@@ -119,24 +119,21 @@ slow('the portfolio finds that programs trust a Byzantine one', async () => {
   expect(events).toMatch(/^fault (?:lie|twin|amnesia)/m);
 });
 
-slow.each(['portfolio', 'byzantine-rounds'])(
-  '%s finds what one Byzantine node does to Raft',
-  (name) => {
-    const portfolio = name === 'portfolio' ? defaultPortfolio : only(byzantineRounds);
-    const found = explore(searchOf(subject(withByzantine), { seed: '7', portfolio }), {
-      runs: 1024,
-    }).found;
-    expect(found).not.toBe(null);
-    const again = explore(searchOf(subject(withByzantine), { seed: '7', portfolio }), {
-      runs: 1024,
-    }).found;
-    expect(again).toEqual(found);
-  },
-);
+slow.each(['portfolio', 'rounds'])('%s finds what one Byzantine node does to Raft', (name) => {
+  const portfolio = name === 'portfolio' ? defaultPortfolio : only(rounds);
+  const found = explore(searchOf(subject(withByzantine), { seed: '7', portfolio }), {
+    runs: 1024,
+  }).found;
+  expect(found).not.toBe(null);
+  const again = explore(searchOf(subject(withByzantine), { seed: '7', portfolio }), {
+    runs: 1024,
+  }).found;
+  expect(again).toEqual(found);
+});
 
 slow('the shrinker keeps only the necessary lies, and simplifies them', () => {
   const target = subject(withByzantine);
-  const { found } = explore(searchOf(target, { seed: '3', portfolio: only(byzantineRounds) }), {
+  const { found } = explore(searchOf(target, { seed: '3', portfolio: only(rounds) }), {
     runs: 1024,
   });
   if (found === null) throw new Error('nothing found');

@@ -3,8 +3,6 @@ import { describe, expect, test } from 'vitest';
 import type { RaftState } from '../../protocols/raft/state.ts';
 import { eventIdentity } from '../../sim/engine/index.ts';
 import {
-  branch,
-  coverageGuided,
   RandomWalk,
   strategyOf,
   BLOCK,
@@ -22,6 +20,7 @@ import {
   type Found,
   type Search,
 } from '../../sim/search/index.ts';
+import { rounds, swarmWalks } from '../../sim/search/strategies/untimed.ts';
 import { followSteps } from '../../sim/trace/index.ts';
 import { amount } from '../helpers/amount.ts';
 import { raftSearch, type RaftSearch } from '../helpers/raft-search.ts';
@@ -149,7 +148,7 @@ const taped: SearchStrategy = {
   }),
 };
 
-const recorded = [taped, swarm, branch, coverageGuided];
+const recorded = [taped, swarm, rounds, swarmWalks];
 
 describe.each(recorded.map((arm) => [arm.name, arm] as const))('%s', (_name, arm) => {
   test('records its runs from the initial state', () => {
