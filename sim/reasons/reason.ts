@@ -2,7 +2,7 @@
 import { formatDuration } from '../support/values/index.ts';
 import type { Feature, Features } from './features.ts';
 import type { Templated } from './row.ts';
-import { isCode, rowOf, ROWS, type Code, type CodeWith } from './table.ts';
+import { rowOf, ROWS, type Code, type CodeWith } from './table.ts';
 import { fitted } from './template.ts';
 
 type Value = string | number | readonly string[];
@@ -61,9 +61,9 @@ export function described(code: Code, message: string, data: Reason['data'] = {}
   return { code, data, message };
 }
 
-/** Whether a strict test is inconclusive with this warning. A journal may have a retired code. */
+/** Whether a strict test is inconclusive with this warning. */
 export function isGap({ code }: Pick<Reason, 'code'>): boolean {
-  return isCode(code) && rowOf(code).isGap;
+  return rowOf(code).isGap;
 }
 
 export function messagesOf(reasons: readonly Reason[]): string[] {

@@ -55,6 +55,9 @@ export function isCode(text: string): text is Code {
   return Object.hasOwn(ROWS, text);
 }
 
+/** A journal keeps its reasons with their messages, also after their code is gone. */
+const RETIRED: Row = { message: [], isGap: false };
+
 export function rowOf(code: Code): Row {
-  return ROWS[code];
+  return isCode(code) ? ROWS[code] : RETIRED;
 }
