@@ -57,6 +57,9 @@ test('`shared_messages: false` states the default, so it is kept without a warni
   expect(scenario.retired).toBeUndefined();
 });
 
-test.each([...RETIRED_STRATEGIES])('%s has given way to the strategy %s', (_, successor) => {
+test.each([...RETIRED_STRATEGIES])('--strategy %s says to write %s', async (name, successor) => {
   expect(randomStrategies).toContain(successor);
+  expect(randomStrategies).not.toContain(name);
+  const { code, err } = await cli(['search', '-', '--strategy', name], { input: tinyScenario() });
+  expect([code, err]).toEqual([2, expect.stringContaining(`write ${successor}`)]);
 });

@@ -1,4 +1,4 @@
-/** Right tests of 0.8.0 and 0.9.0, which must pass for good. All use seed 1. */
+/** Right programs and classes that come close to a finding, and must not fail. All use seed 1. */
 import { mkdtempSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { simulate } from 'schism';
@@ -6,8 +6,8 @@ import { expect, onTestFinished, vi } from 'vitest';
 import { moduleWith } from '../classes/project.ts';
 import { cliProcess, temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
-import { writing } from '../pipeline/table/corrected-programs.ts';
-import { brief, command, inFolder } from '../pipeline/table/results.ts';
+import { writing } from './table/corrected-programs.ts';
+import { brief, command, inFolder } from './table/results.ts';
 import { APP, IDLE, run, search, write, writeScenario, type Files } from '../reasons/example.ts';
 
 const root = temporaryFolder();
@@ -55,7 +55,7 @@ slow.each([
   expect(brief(await under(true))).toBe(`inconclusive ${code}`);
 });
 
-slow('a refusal that is skipped, as 0.9.0 advised, is no gap', async () => {
+slow('a refusal that is skipped is no gap', async () => {
   const { fields, files } = writing('INCRBY a many');
   const skipping = { ...fields, skip: ['programs/writes-are-valid'], strict: true };
   expect(brief(await inNewFolder(run(skipping, files)))).toBe('passed');

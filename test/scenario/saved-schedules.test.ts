@@ -1,11 +1,11 @@
-/** Schedules of releases still run, although messages and the syncs of classes have changed. */
+/** Saved schedules still run, although messages and the syncs of classes have changed. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { classProject, moduleWith } from '../classes/project.ts';
 import { runText } from '../helpers/scenario-run.ts';
 import { slow } from '../helpers/slow.ts';
 
-const text = readFileSync(new URL('./hashed-steps.yaml', import.meta.url), 'utf8');
+const text = readFileSync(new URL('../released/hashed-steps.yaml', import.meta.url), 'utf8');
 const seed = 'museum 4/3';
 
 test('it leads to the violation that it led to', () => {
