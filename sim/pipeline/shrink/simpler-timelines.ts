@@ -87,7 +87,7 @@ function* candidatesFor(
 
 /** The number of faults, in which a one-sided break counts as a break and a blackhole. */
 export function weightOf(faults: Faults): number {
-  const oneSided = faults.filter(({ fault }) => (fault as Fault).kind === 'one-sided-break');
+  const oneSided = faults.filter(({ fault }) => fault.kind === 'one-sided-break');
   return faults.length + oneSided.length;
 }
 
@@ -112,7 +112,7 @@ function* withoutPartner(
 /** A report should say that a peer heard nothing only if the failure needs that. */
 function* withPlainBreak(faults: Faults, model: FaultModel): Generator<Faults> {
   for (const [i, entry] of faults.entries()) {
-    const fault = entry.fault as Fault;
+    const { fault } = entry;
     if (fault.kind !== 'one-sided-break') continue;
     const plain = { kind: 'break', nodes: fault.nodes } as const;
     if (permits(model, plain)) yield faults.with(i, { ...entry, fault: plain });
@@ -122,15 +122,14 @@ function* withPlainBreak(faults: Faults, model: FaultModel): Generator<Faults> {
 /** One error in place of many, and no field that the failure does not need. */
 function* withPlainerErrors(faults: Faults): Generator<Faults> {
   for (const [i, entry] of faults.entries()) {
-    const fault = entry.fault as Fault;
+    const { fault } = entry;
     if (fault.kind !== 'error-reply') continue;
     const plainer: Fault[] = fault.count === 1 ? [] : [{ ...fault, count: 1 }];
     for (const field of ['skip', 'early', 'http', 'redis', 'locks'] as const) {
       const { [field]: stated, ...rest } = fault;
       if (stated !== undefined) plainer.push(rest);
     }
-    for (const one of plainer)
-      yield faults.with(i, { ...entry, fault: one as TimedFault['fault'] });
+    for (const one of plainer) yield faults.with(i, { ...entry, fault: one });
   }
 }
 

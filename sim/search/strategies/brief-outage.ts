@@ -2,7 +2,7 @@
  * Takes the servers away for seconds. Other kills and error replies mostly last under a second,
  * which the retries of a client outlast.
  */
-import { entriesAt, pick, type Draw, type Fault, type TimedFault } from '../../faults/index.ts';
+import { entriesAt, pick, type Draw, type Fault } from '../../faults/index.ts';
 import type { RunTimeline } from '../search-strategy.ts';
 import { faultWindowUs, type Setting } from './setting.ts';
 import type { Traffic } from './traffic.ts';
@@ -34,6 +34,6 @@ export function briefOutage(setting: Setting, traffic: Traffic, draw: Draw): Run
   const faults =
     kind === 'kill'
       ? entriesAt({ ...span, kind, who: 0 }, victims.kill, victims.kill, nodes)
-      : [{ ...span, fault: { kind, nodes: victims[kind] } as Fault as TimedFault['fault'] }];
+      : [{ ...span, fault: { kind, nodes: victims[kind] } as Fault }];
   return { faults, durationUs };
 }

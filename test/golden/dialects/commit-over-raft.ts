@@ -3,7 +3,6 @@ import { erase, type Plain } from '../../../sim/engine/index.ts';
 import type { Machine } from '../../../protocols/common/state-machine.ts';
 import { defaultOptions as raftOptions } from '../../../protocols/raft/options.ts';
 import { commitOverRaft } from '../../../protocols/transactions/replicated/api.ts';
-import type { ReplicatedRules } from '../../../protocols/transactions/replicated/api.ts';
 import type {
   ReplicatedOptions,
   ReplicatedState,
@@ -11,7 +10,7 @@ import type {
 import { placementOf, withoutLog } from './tables.ts';
 
 export const replicatedDialect = withoutLog<ReplicatedState, readonly string[]>({
-  protocol: (rules) => erase(commitOverRaft(rules as ReplicatedRules | undefined)),
+  protocol: (rules) => erase(commitOverRaft(rules)),
   // Each group is one node. Raft's own conversations cover replication.
   options: (): ReplicatedOptions => ({
     groups: [

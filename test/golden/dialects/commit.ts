@@ -21,7 +21,7 @@ export const threePhaseDialect = dialectOf(threePhaseCommit as Make);
 
 function dialectOf(make: Make): Dialect<CommitState, Memory> {
   return {
-    protocol: (rules) => erase(make(rules as CommitRules | undefined)),
+    protocol: (rules) => erase(make(rules)),
     options: () => ({ ...defaultOptions, attempts: 1 }),
     flags: { cooperative: { termination: 'cooperative' } },
     numbers: { patience: 'patience', attempts: 'attempts' },

@@ -7,7 +7,6 @@ import {
   type ConflictOptions,
 } from '../../../protocols/conflict-resolution/options.ts';
 import { conflictResolution, paperRules } from '../../../protocols/conflict-resolution/api.ts';
-import type { ConflictRules } from '../../../protocols/conflict-resolution/api.ts';
 import type { ConflictState } from '../../../protocols/conflict-resolution/state.ts';
 import { typeNames } from '../../../protocols/conflict-resolution/types/index.ts';
 import type { Vector } from '../../../protocols/conflict-resolution/vectors.ts';
@@ -22,7 +21,7 @@ interface Memory {
 const numbers: Readonly<Record<string, keyof ConflictOptions>> = { deltas_kept: 'deltasKept' };
 
 export const conflictDialect: Dialect<ConflictState, Memory> = {
-  protocol: (rules) => erase(conflictResolution(rules as ConflictRules | undefined)),
+  protocol: (rules) => erase(conflictResolution(rules)),
   options: () => defaultOptions,
   flags: {
     ...Object.fromEntries(typeNames.map((type) => [type, { type }])),

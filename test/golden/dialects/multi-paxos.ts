@@ -1,7 +1,7 @@
 /** The conversation adapter for Multi-Paxos. */
 import { describeCommand, erase } from '../../../sim/engine/index.ts';
 import { ballotOf, describeBallot } from '../../../protocols/multi-paxos/ballot.ts';
-import { multiPaxos, type MultiPaxosRules } from '../../../protocols/multi-paxos/api.ts';
+import { multiPaxos } from '../../../protocols/multi-paxos/api.ts';
 import type { Configuration, Value } from '../../../protocols/multi-paxos/messages.ts';
 import { defaultOptions, type MultiPaxosOptions } from '../../../protocols/multi-paxos/options.ts';
 import { administration } from '../../../protocols/multi-paxos/reconfiguration.ts';
@@ -29,7 +29,7 @@ const numbers: Readonly<Record<string, keyof MultiPaxosOptions>> = {
 };
 
 export const multiPaxosDialect: Dialect<MultiPaxosState, Memory> = {
-  protocol: (rules) => erase(multiPaxos(rules as MultiPaxosRules | undefined)),
+  protocol: (rules) => erase(multiPaxos(rules)),
   options: () => ({ ...defaultOptions, snapshotThreshold: 0 }),
   flags: { lease: { reads: 'lease' }, local: { reads: 'local' } },
   numbers,

@@ -2,7 +2,7 @@
 import { describeCommand, erase } from '../../../sim/engine/index.ts';
 import type { Slot } from '../../../protocols/pbft/message-log.ts';
 import { describeBatch } from '../../../protocols/pbft/messages.ts';
-import { pbft, type PbftRules } from '../../../protocols/pbft/api.ts';
+import { pbft } from '../../../protocols/pbft/api.ts';
 import { defaultOptions, type PbftOptions } from '../../../protocols/pbft/options.ts';
 import { isPrimary, type PbftState, type Tentative } from '../../../protocols/pbft/state.ts';
 import type { Dialect } from '../dialect.ts';
@@ -24,7 +24,7 @@ const numbers: Readonly<Record<string, keyof PbftOptions>> = {
 };
 
 export const pbftDialect: Dialect<PbftState, Memory> = {
-  protocol: (rules) => erase(pbft(rules as PbftRules | undefined)),
+  protocol: (rules) => erase(pbft(rules)),
   options: () => defaultOptions,
   flags: { read_only: { readOnly: true }, tentative: { tentative: true } },
   numbers,

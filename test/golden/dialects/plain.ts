@@ -1,12 +1,12 @@
 /** The conversation adapter for protocols that provide their own `summary` of a node. */
 import { erase } from '../../../sim/engine/index.ts';
-import { broadcast, type BroadcastRules } from '../../../protocols/broadcast/api.ts';
-import { consistentCut, type CutRules } from '../../../protocols/consistent-cut/api.ts';
-import { overload, type OverloadRules } from '../../../protocols/overload/api.ts';
-import { quorumRegister, type RegisterRules } from '../../../protocols/quorum-register/api.ts';
+import { broadcast } from '../../../protocols/broadcast/api.ts';
+import { consistentCut } from '../../../protocols/consistent-cut/api.ts';
+import { overload } from '../../../protocols/overload/api.ts';
+import { quorumRegister } from '../../../protocols/quorum-register/api.ts';
 import { defaultOptions as registerOptions } from '../../../protocols/quorum-register/options.ts';
-import { twoGenerals, type GeneralsRules } from '../../../protocols/two-generals/index.ts';
-import { uniqueIds, type IdRules } from '../../../protocols/unique-ids/api.ts';
+import { twoGenerals } from '../../../protocols/two-generals/index.ts';
+import { uniqueIds } from '../../../protocols/unique-ids/api.ts';
 import type { Dialect } from '../dialect.ts';
 
 type PlainAdapter = Pick<Dialect, 'protocol' | 'timeout'> &
@@ -37,14 +37,14 @@ function plainDialect({ protocol, options, ...words }: PlainAdapter): Dialect {
 }
 
 export const registerDialect = plainDialect({
-  protocol: (rules) => erase(quorumRegister(rules as RegisterRules | undefined)),
+  protocol: (rules) => erase(quorumRegister(rules)),
   options: { ...registerOptions, antiEntropyMs: 100 },
   timeout: 'anti-entropy',
 });
 
 /** Small protocols with only a few options. */
 export const broadcastDialect = plainDialect({
-  protocol: (rules) => erase(broadcast(rules as BroadcastRules | undefined)),
+  protocol: (rules) => erase(broadcast(rules)),
   options: { order: 'causal', spread: 'direct' },
   flags: { fifo: { order: 'fifo' }, total: { order: 'total' }, flood: { spread: 'flood' } },
   commands: ['post'],
@@ -52,26 +52,26 @@ export const broadcastDialect = plainDialect({
 });
 
 export const cutDialect = plainDialect({
-  protocol: (rules) => erase(consistentCut(rules as CutRules | undefined)),
+  protocol: (rules) => erase(consistentCut(rules)),
   options: { opening: 100, payMs: 50, snapshotMs: 200, resendMs: 50 },
   commands: ['pay', 'snapshot'],
   timeout: 'snapshot',
 });
 
 export const generalsDialect = plainDialect({
-  protocol: (rules) => erase(twoGenerals(rules as GeneralsRules | undefined)),
+  protocol: (rules) => erase(twoGenerals(rules)),
   options: { enough: null, resendMs: 50, dawnMs: 1000 },
   timeout: 'dawn',
 });
 
 export const overloadDialect = plainDialect({
-  protocol: (rules) => erase(overload(rules as OverloadRules | undefined)),
+  protocol: (rules) => erase(overload(rules)),
   options: { serviceMs: 10, patienceMs: 50, recoverMs: 1000 },
   timeout: 'served',
 });
 
 export const idDialect = plainDialect({
-  protocol: (rules) => erase(uniqueIds(rules as IdRules | undefined)),
+  protocol: (rules) => erase(uniqueIds(rules)),
   options: {},
   commands: ['id'],
   timeout: 'none',

@@ -6,7 +6,7 @@ import type {
   ConfigurationAt,
 } from '../../../protocols/raft/membership/configuration.ts';
 import { Log } from '../../../protocols/common/log.ts';
-import { raft, type RaftRules } from '../../../protocols/raft/api.ts';
+import { raft } from '../../../protocols/raft/api.ts';
 import type { Entry } from '../../../protocols/raft/messages.ts';
 import { defaultOptions, type RaftOptions } from '../../../protocols/raft/options.ts';
 import type { RaftState } from '../../../protocols/raft/state.ts';
@@ -37,7 +37,7 @@ const numbers: Readonly<Record<string, keyof RaftOptions>> = {
 };
 
 export const raftDialect: Dialect<RaftState, Memory> = {
-  protocol: (rules) => erase(raft(rules as RaftRules | undefined)),
+  protocol: (rules) => erase(raft(rules)),
   options: () => ({ ...defaultOptions, snapshotThreshold: 0 }),
   flags: {
     prevote: { preVote: true },

@@ -1,13 +1,13 @@
 /** The conversation adapter for range partitioning. */
 import { erase } from '../../../sim/engine/index.ts';
 import { defaultOptions } from '../../../protocols/partitioning/ranges/options.ts';
-import { rangePartitioning, type RangeRules } from '../../../protocols/partitioning/ranges/api.ts';
+import { rangePartitioning } from '../../../protocols/partitioning/ranges/api.ts';
 import type { RangeState } from '../../../protocols/partitioning/ranges/state.ts';
 import { defaultOptions as raftOptions } from '../../../protocols/raft/options.ts';
 import { withoutLog } from './tables.ts';
 
 export const rangesDialect = withoutLog<RangeState, readonly string[]>({
-  protocol: (rules) => erase(rangePartitioning(rules as RangeRules | undefined)),
+  protocol: (rules) => erase(rangePartitioning(rules)),
   options: () => ({ ...defaultOptions, directory: ['n1'], inner: { ...raftOptions } }),
   names: {
     boundaries: (boundaries) => ({ boundaries }),

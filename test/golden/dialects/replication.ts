@@ -4,7 +4,6 @@ import { Log } from '../../../protocols/common/log.ts';
 import { replication } from '../../../protocols/replication/api.ts';
 import type { Entry } from '../../../protocols/replication/messages.ts';
 import { defaultOptions, type ReplicationOptions } from '../../../protocols/replication/options.ts';
-import type { ReplicationRules } from '../../../protocols/replication/api.ts';
 import type { ReplicationState } from '../../../protocols/replication/state.ts';
 import type { Dialect } from '../dialect.ts';
 
@@ -22,7 +21,7 @@ const numbers: Readonly<Record<string, keyof ReplicationOptions>> = {
 };
 
 export const replicationDialect: Dialect<ReplicationState, Memory> = {
-  protocol: (rules) => erase(replication(rules as ReplicationRules | undefined)),
+  protocol: (rules) => erase(replication(rules)),
   options: () => defaultOptions,
   flags: {
     synchronous: { acknowledgement: 'synchronous' },

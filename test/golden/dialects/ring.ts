@@ -4,13 +4,12 @@ import type { Table } from '../../../protocols/common/table.ts';
 import { consistentHashing } from '../../../protocols/partitioning/ring-store/api.ts';
 import { isMember } from '../../../protocols/partitioning/ring-store/membership.ts';
 import type { Version } from '../../../protocols/partitioning/ring-store/messages.ts';
-import type { StoreRules } from '../../../protocols/partitioning/ring-store/api.ts';
 import { defaultOptions } from '../../../protocols/partitioning/ring-store/state.ts';
 import type { StoreState } from '../../../protocols/partitioning/ring-store/state.ts';
 import { entriesOf, tableChanges, withoutLog } from './tables.ts';
 
 export const ringDialect = withoutLog<StoreState, Table<Version>>({
-  protocol: (rules) => erase(consistentHashing(rules as StoreRules | undefined)),
+  protocol: (rules) => erase(consistentHashing(rules)),
   options: () => defaultOptions,
   numbers: { copies: 'copies', write_quorum: 'writeQuorum', read_quorum: 'readQuorum' },
   names: { members: (members) => ({ members }) },
