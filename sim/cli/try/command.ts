@@ -71,7 +71,7 @@ function readFlags(flags: TryFlags, seedOfEnv: string | undefined) {
   return { ...options, runs, seed };
 }
 
-/** `verdict` is a released field that holds a word, so the object is `verdictDetails` here. */
+/** `verdict` holds only a word, so the object is `verdictDetails` here. */
 export function jsonOf({ verdict, findings, ...rest }: Report) {
   const mask = (_: string, value: unknown) =>
     typeof value === 'string' ? maskSecrets(value) : value;
