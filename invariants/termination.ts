@@ -1,6 +1,5 @@
 /** Termination, for any protocol that can say whether a node has decided. */
-import type { Finding, Invariant, Monitor, NodeView } from '../sim/engine/index.ts';
-import type { World, WorldView } from '../sim/engine/index.ts';
+import type { Finding, Invariant, Monitor, NodeView, WorldView } from '../sim/engine/index.ts';
 import { areConnected, isSplit } from './history/index.ts';
 
 /** The options of `termination`. */
@@ -29,10 +28,9 @@ export function termination<State>(
   const problems = problemsOf(hasDecided, options ?? {});
   if (problems.length > 0) throw new TypeError(`termination needs ${problems.join('; and ')}`);
   const { needsOnlyQuorum, withinMs = USUAL_DEADLINE_MS } = options;
-  const id = options.id ?? 'consensus/termination';
-  const demand = { id, hasDecided: hasDecided as Demand['hasDecided'], needsOnlyQuorum, withinMs };
+  const demand = { hasDecided: hasDecided as Demand['hasDecided'], needsOnlyQuorum, withinMs };
   return {
-    id,
+    id: options.id ?? 'consensus/termination',
     kind: 'eventually',
     needsOnlyQuorum,
     title: options.title ?? 'every correct node eventually decides',
@@ -60,7 +58,6 @@ function problemsOf(hasDecided: unknown, options: Partial<TerminationOptions>): 
 }
 
 interface Demand {
-  readonly id: string;
   readonly hasDecided: (state: object) => unknown;
   readonly needsOnlyQuorum: boolean;
   readonly withinMs: number;
@@ -89,7 +86,7 @@ class TerminationMonitor implements Monitor {
     }
     const waiting = undecided.map(({ id }) => id);
     this.judged ||= waiting.length === 0;
-    const withinMs = this.deadlineMsIn(world);
+    const withinMs = this.demand.withinMs * (world.network?.lossFactor ?? 1);
     if (waiting.length === 0 || world.now - world.lastFaultAt < 1000 * withinMs) return null;
     return {
       message: `${waiting.join(', ')} did not decide in ${withinMs / 1000} s without faults`,
@@ -100,13 +97,6 @@ class TerminationMonitor implements Monitor {
 
   fork(): Monitor {
     return new TerminationMonitor(this.demand, this.judged);
-  }
-
-  /** A scenario that expects the stall may stop soon after the stated deadline. */
-  private deadlineMsIn(world: WorldView): number {
-    const { id, withinMs } = this.demand;
-    const isExpected = (world as Partial<World>).config?.expectsViolationOf?.(id) === true;
-    return isExpected ? withinMs : withinMs * (world.network?.lossFactor ?? 1);
   }
 
   private reachesEnough(node: Running, running: readonly Running[], world: WorldView): boolean {

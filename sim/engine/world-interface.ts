@@ -224,8 +224,6 @@ export interface WorldConfig {
    * of progress also watch while faults stay in force. Default: never.
    */
   readonly excusesStall?: ((world: World, invariant: string) => boolean) | undefined;
-  /** Whether the scenario's `expect` says that this invariant is violated. Default: never. */
-  readonly expectsViolationOf?: (invariant: string) => boolean;
   /** Performs a fault on a world and returns what it did, with placeholders resolved. */
   readonly performFault: (world: World, action: FaultAction) => FaultAction;
   readonly director: Director | null;

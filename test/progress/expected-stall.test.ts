@@ -1,4 +1,4 @@
-/** A scenario that expects a stall keeps the deadline of its check. */
+/** What a scenario expects does not change the deadline of its check. */
 import { expect, test } from 'vitest';
 import { classProject } from '../classes/project.ts';
 
@@ -15,14 +15,15 @@ export const protocol = {
 };
 export const invariants = [termination(() => false, { needsOnlyQuorum: false })];`;
 
-test('loss does not lengthen the deadline of an expected stall (seed 1)', async () => {
+test('loss lengthens the deadline, also of an expected stall (seed 1)', async () => {
   const scenario = {
-    network_assumptions: { loss: 0.3 },
     duration: '20s',
     schedule: ['run 12s'],
     after_schedule: 'stop',
+    expect: 'violates',
   };
-  const expected = await run(NEVER_DECIDING, { ...scenario, expect: 'violates' });
-  expect(expected.code, expected.text).toBe(0);
-  expect((await run(NEVER_DECIDING, scenario)).text).not.toContain('did not decide');
+  expect((await run(NEVER_DECIDING, scenario)).code).toBe(0);
+  const lossy = await run(NEVER_DECIDING, { ...scenario, network_assumptions: { loss: 0.3 } });
+  expect(lossy.code).not.toBe(0);
+  expect(lossy.text).not.toContain('did not decide');
 });

@@ -117,7 +117,7 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
       ...(replacesNoMachine(scenario, entry, steps) && { replacesNoMachine: true }),
       ...(programs && { peersOf: (host) => peersOf(host, programs, namesLosses(stated)) }),
       ...sizeCheckOf(scenario, entry, catalogue),
-      ...stallExcuseOf(scenario),
+      excusesStall: stallExcuseOf(scenario),
       performFault,
       director,
       adversary: mayLie(scenario.network_assumptions)

@@ -36,14 +36,10 @@ export function directorOfSchedule(
   return isKnown ? new LastingFaults() : null;
 }
 
-export function stallExcuseOf({
-  expect,
-}: Scenario): Pick<WorldConfig, 'excusesStall' | 'expectsViolationOf'> {
-  const expectsViolationOf = (id: string): boolean =>
-    (typeof expect === 'object' ? expect[id] : expect) === 'violates';
-  return {
-    expectsViolationOf,
-    excusesStall: (world, id) => excusesStall(world, id, expectsViolationOf(id)),
+export function stallExcuseOf({ expect }: Scenario): WorldConfig['excusesStall'] {
+  return (world, id) => {
+    const outcome = typeof expect === 'object' ? expect[id] : expect;
+    return excusesStall(world, id, outcome === 'violates');
   };
 }
 
