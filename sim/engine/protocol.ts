@@ -346,11 +346,6 @@ export interface Protocol<
    * others: a lease timer fires only before the later events of its own node.
    */
   readonly hasLocalLeases?: true;
-  /**
-   * Message types whose fields have changed. Saved schedules identify a message by a hash of its
-   * fields. For these types an outdated hash is ignored, if only one pending message fits.
-   */
-  readonly revised?: readonly string[];
   /** Describes a message for display: `term=3 prev=4 +2`. Default: its scalar fields. */
   describe?(message: Message): string;
   /** Describes a node's state beyond its role and log, for the story of a run: `x=5 y=2`. */

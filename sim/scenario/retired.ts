@@ -47,6 +47,14 @@ export const RETIRED_STRATEGIES: ReadonlyMap<string, string> = new Map([
 
 export const todaysStrategy = (name: string): string => RETIRED_STRATEGIES.get(name) ?? name;
 
+const WITH_EPOCH = ['Execute', 'Executed', 'Prepare'];
+
+/** By protocol, the messages that have gained a field. Saved schedules have their former hashes. */
+export const RETIRED_HASHES: ReadonlyMap<string, readonly string[]> = new Map([
+  ['two-phase-commit', WITH_EPOCH],
+  ['three-phase-commit', WITH_EPOCH],
+]);
+
 interface Migration extends Edit {
   readonly row: RetiredKey;
 }

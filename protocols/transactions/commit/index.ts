@@ -45,7 +45,6 @@ function commitProtocol(name: string, paper: string, rules: CommitRules): Commit
     paper,
     notes,
     durable: ['values', 'prepared', 'outcomes', 'decisions', 'sessions', 'life'],
-    revised: ['Execute', 'Executed', 'Prepare'],
     start,
     onMessage: {
       Execute: (state, from, message, effects) =>

@@ -20,6 +20,7 @@ import type { RequestFault } from '../../faults/index.ts';
 import { formatDuration } from '../../support/values/index.ts';
 import type { ScriptStep } from '../schema/script-grammar.ts';
 import { nearest } from '../suggest.ts';
+import { RETIRED_HASHES } from '../retired.ts';
 
 /**
  * Returns the steps, followed by one that releases held messages. Each step returns null, or the
@@ -99,7 +100,8 @@ function workBefore(world: World, name: string): PendingEvent | undefined {
 /** A hash saved by an earlier version cannot match, so ignore it if only one event fits. */
 function findRevised(world: World, name: string): PendingEvent | null {
   const [, stem = '', type = ''] = /^(\S+ (\S+))#[0-9a-f]{8}$/.exec(name) ?? [];
-  const oldest = world.protocol.revised?.includes(type) === true ? findPending(world, stem) : null;
+  const isRetired = RETIRED_HASHES.get(world.protocol.name)?.includes(type) === true;
+  const oldest = isRetired ? findPending(world, stem) : null;
   if (oldest === null) return null;
   let isAlone = true;
   world.schedule.each((event) => {
