@@ -37,6 +37,7 @@ export function inconclusiveReasons(scenario: Scenario, tally: Readonly<Tally>):
   if (failure !== undefined) return [reason('stops-without-faults', { failure })];
   const checks = [
     operations,
+    unjudgedHistories,
     clients,
     lateServers,
     serviceReasons,
@@ -54,6 +55,13 @@ export function inconclusiveReasons(scenario: Scenario, tally: Readonly<Tally>):
   if (reasons.length > 0) return reasons;
   return [...namedReasons(scenario, tally), ...requirementReasons(scenario, tally)];
 }
+
+const unjudgedHistories: Check = ({ consistency_requirement: level, programs }, tally) => {
+  // Such a read has lost data or has failed, and only the user knows which.
+  if (tally['read-in-doubt']) return [reason('history-read-without-value', {})];
+  const isEmpty = level && programs && namesIn(tally, 'operation').length === 0;
+  return isEmpty ? [reason('requirement-no-operations', { level })] : [];
+};
 
 const operations: Check = (scenario, tally) => {
   const {

@@ -6,7 +6,7 @@ import { factsOf, hasOnlyOutages, networkAssumptions, type Scenario } from '../s
 import { catalogue, lacksOf } from '../load/registry/index.ts';
 import { unusedKeys, writeInline, type KindOfNodes, type UnusedKey } from '../scenario/index.ts';
 import { printable } from '../support/values/index.ts';
-import { faultsIn } from './injected.ts';
+import { hitsIn } from './injected.ts';
 import { featuresOf } from './features.ts';
 import { unsoughtShows } from './shows.ts';
 import { shortTimeoutWarnings } from './timeouts.ts';
@@ -20,7 +20,7 @@ export function unusedSettings(scenario: Scenario, tally?: Readonly<Tally>): Rea
   const { failure_tolerance: failures = 0 } = cluster;
   const lacks = (...families: readonly unknown[]) =>
     tally !== undefined &&
-    !Object.keys(faultsIn(tally)).some((kind) => families.includes(familyOf(kind)));
+    !Object.keys(hitsIn(tally)).some((kind) => families.includes(familyOf(kind)));
   const found: Reason[] = unusedKeyWarnings(scenario);
   found.push(...toleranceOfPbft(scenario), ...doubtfulOptions(scenario));
   const names = namesIn(tally ?? {}, 'rule-ignored').map(printable);
@@ -28,9 +28,6 @@ export function unusedSettings(scenario: Scenario, tally?: Readonly<Tally>): Rea
   if (tally?.searched !== undefined) found.push(...unsoughtShows(scenario));
   if (level !== undefined && skip.some((id) => id.endsWith(`/${level}`)))
     found.push(reason('requirement-skipped', { level }));
-  // Released tests of programs state a level that they do not use, and must go on passing.
-  if (level && scenario.programs && tally && namesIn(tally, 'operation').length === 0)
-    found.push(reason('requirement-no-operations', { level }));
   if (problem !== undefined && advised === undefined && !isMadeFor(protocol, problem))
     found.push(reason('problem-type-unused', { problem, protocol }));
   const uncovered = scenario.outages?.uncovered_regions ?? [];
@@ -57,8 +54,7 @@ export function unmetNeeds(scenario: Scenario, tally?: Readonly<Tally>): Reason[
   const runs = {
     areTuned: tally?.searched !== undefined,
     lackNodeFaults:
-      tally !== undefined &&
-      !Object.keys(faultsIn(tally)).some((kind) => familyOf(kind) === 'nodes'),
+      tally !== undefined && !Object.keys(hitsIn(tally)).some((kind) => familyOf(kind) === 'nodes'),
   };
   return lacksOf(scenario, runs).map(({ name, keys }) => {
     const texts = Object.entries(keys).map(

@@ -73,7 +73,6 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
     ...(tally['updates-lost'] && tally['has-read-of-write']
       ? [reason('eventual-updates-lost', {})]
       : []),
-    ...(tally['read-in-doubt'] ? [reason('history-read-without-value', {})] : []),
     ...(tally['orders-differ'] ? [reason('order-unstated', {})] : []),
     ...(isEarly ? [reason('exited-before-faults', { programs })] : []),
     ...(isFaultless(tally) ? [] : unusedFaultKinds(scenario, tally)),

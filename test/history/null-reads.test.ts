@@ -1,9 +1,9 @@
-/** A client may return null for a read of a counter or a set that has failed. */
+/** A counter that reads null may have lost its data, or the read may have failed. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { counter } from 'schism/history';
 import { historyMatchers } from 'schism/property';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { cli, temporaryFolder, type Result } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
 
@@ -28,14 +28,13 @@ for (let reads = 0; reads < 3; reads++) {
   await sleep(1000);
 }`;
 
-function runStore(strict: boolean): Promise<Result> {
+function runStore(): Promise<Result> {
   const scenario = {
     programs: { db: { run: './store.mjs' }, client: { run: './client.mjs' } },
     faults: [{ at: '1s', isolate: 'db', for: '1s' }],
     machine: 'mild',
     duration: '4s',
     seed: 1,
-    strict,
   };
   const files = { 'store.mjs': STORE, 'client.mjs': CLIENT, 'test.yaml': JSON.stringify(scenario) };
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
@@ -44,11 +43,9 @@ function runStore(strict: boolean): Promise<Result> {
 
 const DOUBT = 'a read returned null';
 
-slow('a right store passes with a warning, which is a gap (seed 1)', async () => {
-  const { code, out } = await runStore(false);
-  expect(code, out).toBe(0);
-  expect(out).toContain(DOUBT);
-  expect((await runStore(true)).code).toBe(3);
+slow('a run is inconclusive if its verdict depends on such a read (seed 1)', async () => {
+  const { code, out } = await runStore();
+  expect([code, out]).toEqual([3, expect.stringContaining(DOUBT)]);
 });
 
 const HISTORY = [
@@ -63,17 +60,13 @@ const HISTORY = [
   completedAt: 2 * at + 1,
 }));
 
-test('so does its history in a file', async () => {
+test('so is its history in a file', async () => {
   const input = HISTORY.map((one) => JSON.stringify(one)).join('\n');
   const { code, out } = await cli(['check', '-'], { input });
-  expect(code, out).toBe(0);
-  expect(out).toContain(DOUBT);
-  expect((await cli(['check', '-', '--strict'], { input })).code).toBe(3);
+  expect([code, out]).toEqual([3, expect.stringContaining(DOUBT)]);
 });
 
-test('a matcher accepts that history, and warns', () => {
-  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
-  expect(historyMatchers.toBeLinearizable(HISTORY, counter()).pass).toBe(true);
-  expect(warn).toHaveBeenCalledWith(expect.stringContaining(DOUBT));
-  warn.mockRestore();
+test('a matcher throws for that history, but not if an empty counter fits', () => {
+  expect(() => historyMatchers.toBeLinearizable(HISTORY, counter())).toThrow(DOUBT);
+  expect(historyMatchers.toBeLinearizable(HISTORY.slice(-1), counter()).pass).toBe(true);
 });

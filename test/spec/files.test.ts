@@ -220,7 +220,7 @@ slow('a failure of eventual consistency is saved as a scenario that fails again'
   expect(again.code).toBe(1);
 });
 
-test('a requirement that is skipped, or that programs do not use, is a warning', async () => {
+test('a skipped requirement warns, and one that programs do not use is inconclusive', async () => {
   const skip = ['history/eventual'];
   const { warnings } = judge({ problem_type: 'consensus', duration: '1s', skip });
   expect(warnings).toEqual(['requirement-skipped']);
@@ -230,5 +230,5 @@ test('a requirement that is skipped, or that programs do not use, is a warning',
     'program: ./app.mjs\nconsistency_requirement: causal\nseed: 1',
   );
   const { code, out } = await cli(['run', `${folder}/app.yaml`, '--no-trace', '--json']);
-  expect([code, out]).toEqual([0, expect.stringContaining('requirement-no-operations')]);
+  expect([code, out]).toEqual([3, expect.stringContaining('requirement-no-operations')]);
 });

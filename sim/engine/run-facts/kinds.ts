@@ -210,7 +210,7 @@ export interface NamedFacts extends Record<FormerCheckKind, string> {
   'statement-replaced': string;
   /** A condition on the data, such as a CHECK, refused this statement. */
   'statement-forbidden': string;
-  /** This statement, or a write of Redis with this name, succeeded. */
+  /** This statement succeeded. */
   'statement-succeeded': string;
   /** An adapter's request of this type succeeded. */
   'request-succeeded': string;
@@ -308,11 +308,8 @@ export interface RecordFacts {
   'listens-late': { program: string; port: number };
   /** No request of this type succeeded through the adapter. */
   'request-failed': { type: string; error: string };
-  /**
-   * The database refused the statement each time. `write` is that of its answer if it is a
-   * malformed write, and otherwise empty. Journals up to 0.9.0 lack it.
-   */
-  'statement-failed': { statement: string; error: string; write?: string };
+  /** The database refused the statement each time. */
+  'statement-failed': { statement: string; error: string };
   /** The decisions or commands of two nodes differed only under this symbol. */
   'symbol-differs': { values: string; field: string };
   /** The program served no request after this call was refused. */

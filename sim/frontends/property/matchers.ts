@@ -3,7 +3,7 @@ import { check, checkAndName } from '../../../invariants/history/index.ts';
 import type { CheckResult, Model, TransactionModel } from '../../../invariants/history/index.ts';
 import { withEmptyReads, type History } from '../../history/index.ts';
 import { reason } from '../../reasons/index.ts';
-import { builtInName, fitted, warnOnce } from './vocabulary.ts';
+import { builtInName, fitted } from './vocabulary.ts';
 
 /** The result that Vitest expects from a matcher. */
 interface MatcherResult {
@@ -61,7 +61,8 @@ function checkHistory(history: History, model: Checked, consistency: string): Ma
   if (typeof question === 'string') throw unknown(question);
   const result = checkAndName(...question, { consistency });
   if (result.verdict === 'unknown') throw unknown(result.exhausted);
-  if (result.verdict === 'valid') warnOfNulls(...question, consistency);
+  if (result.verdict === 'valid' && dependsOnNull(...question, consistency))
+    throw unknown(reason('history-read-without-value', {}).message);
   return {
     pass: result.verdict === 'valid',
     message: () =>
@@ -71,12 +72,11 @@ function checkHistory(history: History, model: Checked, consistency: string): Ma
   };
 }
 
-function warnOfNulls(history: History, model: Checked, consistency: string): void {
+/** Whether a valid history is invalid once null means an empty counter or set. */
+function dependsOnNull(history: History, model: Checked, consistency: string): boolean {
   const ifEmpty = typeof model === 'string' ? null : withEmptyReads(history, builtInName(model));
-  if (ifEmpty === null) return;
-  if (check(ifEmpty, model, { consistency, counterexample: false }).verdict !== 'invalid') return;
-  const { code, message } = reason('history-read-without-value', {});
-  warnOnce(code, message);
+  if (ifEmpty === null) return false;
+  return check(ifEmpty, model, { consistency, counterexample: false }).verdict === 'invalid';
 }
 
 function explain({ counterexample }: CheckResult, consistency: string): string {

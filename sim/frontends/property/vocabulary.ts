@@ -6,7 +6,6 @@ import { map, models } from '../../../invariants/history/index.ts';
 import type { Model, TransactionModel } from '../../../invariants/history/index.ts';
 import { toModelOperations, withMeanings } from '../../history/index.ts';
 import type { ClientHistory, History, Operation, TransactionInput } from '../../history/index.ts';
-import { warn } from './evidence.ts';
 
 type Checked = Model | TransactionModel;
 
@@ -51,14 +50,6 @@ export function fitted(history: History, model: Checked): [History, Checked] | s
   const hasCommands = translated.some((one, i) => typeOf(one) !== typeOf(history[i] as Operation));
   const isKeyed = workload === 'register' && hasCommands;
   return [withMeanings(translated, model.name), isKeyed ? map(model.initialValue) : model];
-}
-
-const warned = new Set<string>();
-
-/** A property calls its matcher for every value. */
-export function warnOnce(id: string, message: string): void {
-  if (!warned.has(id)) warn(message);
-  warned.add(id);
 }
 
 /** A user's model may have the name of a built-in one, or extend it, so this goes by `step`. */

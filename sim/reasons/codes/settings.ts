@@ -137,7 +137,7 @@ export const settingRows = {
     isGap: false,
   },
   'partitions-unused': {
-    message: ['no partition began with partition_probability: {probability}'],
+    message: ['no partition cut off a message with partition_probability: {probability}'],
     remedies: [
       {
         text: 'run `schism search` on the scenario',

@@ -24,7 +24,6 @@ type EntryPoint = (subject: Subject) => Promise<Cell> | null;
 const folder = temporaryFolder();
 /** A client of a workload makes only reads after this many operations. */
 const UPDATES = 12;
-const LOSSES = ['eventual-updates-lost', 'history-read-without-value'];
 
 copyFileSync(fileURLToPath(new URL('store.mjs', import.meta.url)), join(folder, 'store.mjs'));
 writeFileSync(
@@ -67,7 +66,7 @@ function cellOf(code: number | undefined, codes: readonly string[]): Cell {
   const cell = (['holds', 'violated', 'refused', 'undecided'] as const)[code ?? -1];
   if (cell === undefined) throw new Error(`exit code ${code}`);
   if (cell !== 'holds') return cell;
-  if (codes.some((one) => LOSSES.includes(one))) return 'gap';
+  if (codes.includes('eventual-updates-lost')) return 'gap';
   return codes.includes('history-no-read') ? 'undecided' : cell;
 }
 

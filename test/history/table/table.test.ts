@@ -139,7 +139,7 @@ slow.each(ANSWERS)('%s', async (_what, history, ofPrograms, ofFile = ofPrograms)
 });
 
 slow('a call that returns nothing is no violation, but is a gap if that matters', async () => {
-  expect(await runPrograms([count(3), read(3), read(undefined)], 'linearizable')).toBe('gap');
+  expect(await runPrograms([count(3), read(3), read(undefined)], 'linearizable')).toBe('undecided');
   expect(await runPrograms([read(undefined), count(3), read(3)], 'linearizable')).toBe('holds');
 });
 
