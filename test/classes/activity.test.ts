@@ -26,7 +26,7 @@ test.each([
   expect(soFar.hasDecidedUnderSuccessor === true).toBe(counts);
 });
 
-test('few decisions after a change of leader are a gap of 0.11.0', () => {
+test('few decisions after a change of leader are a gap', () => {
   const scenario = scenarioSchema.parse({ protocol: './own.mjs', cluster_config: { nodes: 3 } });
   const leaderless = { searched: 200, 'class-decided': 200 };
   const tally = { ...leaderless, 'class-led': 200, 'class-decided-after-change': 1 };

@@ -64,8 +64,8 @@ test('a secret with a space is masked before it is folded', () => {
   expect(wrapped('  ', 'the key is zyx vexing quartz jumble', 28)).toBe('  the key is ***\n');
 });
 
-test('an entry of `known` that quotes the message of version 0.7.0 still matches', async () => {
-  const entry = "{ invariant: raft/leader-completeness, message: 'of term 5, lacks index 2' }";
+test('an entry of `known` may quote a part of the message', async () => {
+  const entry = "{ invariant: raft/leader-completeness, message: 'term 5 without entry 2' }";
   const input = figure8.replace(/^expect:.*$(\n {2}.*)*/m, `known: [${entry}]`);
   const { out } = await cli(['run', '-', '--no-trace', '--json'], { input });
   expect(JSON.parse(out)).toMatchObject({ verdict: { failures: [] } });

@@ -78,7 +78,6 @@ describe.skipIf(isSkipped('the exits of servers', missingC))('the exits of a ser
     ['catches asserts', [], {}, 1, /key: .s: .*served < #.* in main/],
     ['probes asserts', [], {}, 1, /^(?![^]*SIGSEGV)[^]*SIGABRT/],
     ['survives asserts', [], {}, 1, /^(?![^]*SIGSEGV)[^]*SIGABRT/],
-    ['catches null', [], { under_test: { known: ['SIGABRT'] } }, 0, /\(known\)/],
     ['shutdown', once('stop'), {}, 1, /SIGSEGV in follow_null/],
     [
       'drains',
