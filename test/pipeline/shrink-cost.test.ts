@@ -90,7 +90,7 @@ slow('an interrupted shrink tries nothing, and claims nothing (seed 1)', async (
 });
 
 slow(
-  'a stale read is dated by its reply, and a trace with a later date replays (seed 1)',
+  'a stale read is dated by its reply, and only another release may have dated it later (seed 1)',
   async () => {
     const { failure, trace } = await failing('./stale.mjs', '20s');
     const { violation, subject } = failure;
@@ -98,13 +98,12 @@ slow(
     expect(violation.at).toBeLessThan(600_000);
     const { footer, events } = trace;
     assert(footer?.violation);
-    const divergenceWith = (event: number) => {
-      const late = { ...footer.violation, event, at: footer.counters.virtualUs };
-      const stored = { ...trace, footer: { ...footer, violation: late } } as typeof trace;
-      return replayPrepared(stored, subject.prepare('1')).divergence;
-    };
-    expect(divergenceWith(events.length - 1)).toBeNull();
-    expect(divergenceWith(events.length - 2)?.message).toContain('the verdict differs');
+    const late = { ...footer.violation, event: events.length - 1, at: footer.counters.virtualUs };
+    const stored = { ...trace, footer: { ...footer, violation: late } } as typeof trace;
+    const divergenceIn = (release?: string) =>
+      replayPrepared(stored, subject.prepare('1'), [], release).divergence;
+    expect(divergenceIn('99.0.0')).toBeNull();
+    expect(divergenceIn()?.message).toContain('the verdict differs');
   },
 );
 
