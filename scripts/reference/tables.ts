@@ -21,9 +21,9 @@ export function codes(): string {
       'A name in braces, other than `{leader}`, is a field of `data`. ' +
       'A message has only those of its remedies that apply to the test, or more specific ones.',
     '## A strict test does not pass with these',
-    listed(CODES.filter((code) => rowOf(code).isGap)),
+    listed(CODES.filter((code) => rowOf(code).grade !== 'note')),
     '## A strict test passes with these warnings',
-    listed(CODES.filter((code) => !rowOf(code).isGap)),
+    listed(CODES.filter((code) => rowOf(code).grade === 'note')),
   ].join('\n\n');
 }
 

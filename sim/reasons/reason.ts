@@ -61,9 +61,16 @@ export function described(code: Code, message: string, data: Reason['data'] = {}
   return { code, data, message };
 }
 
+/** The one rule for what keeps a test without a failure from passing. */
+export function preventsPass({ code, data }: Reason, isStrict = false): boolean {
+  const { grade } = rowOf(code);
+  if (grade === 'untested' || (grade === 'if-asked' && data['asked'] !== undefined)) return true;
+  return isStrict && grade !== 'note';
+}
+
 /** Whether a strict test is inconclusive with this warning. */
 export function isGap({ code }: Pick<Reason, 'code'>): boolean {
-  return rowOf(code).isGap;
+  return rowOf(code).grade !== 'note';
 }
 
 export function messagesOf(reasons: readonly Reason[]): string[] {

@@ -32,12 +32,22 @@ interface Described {
   readonly meaning: readonly [what: string, remedy: string];
 }
 
-interface Traits {
+/** What a code does to a test that has not failed. */
+export type Grade =
   /**
-   * Whether a strict test is inconclusive with it. False for a warning that leaves no check
-   * untested, or whose cause the user has chosen or cannot change.
+   * The test is inconclusive: something that the user wrote was not tested, nothing happened, or
+   * Schism saw a bug that only the user can excuse.
    */
-  readonly isGap: boolean;
+  | 'untested'
+  /** It is `untested` if `data.asked` names something that the user wrote, and else `thin`. */
+  | 'if-asked'
+  /** The evidence is thin. The test passes with a warning, unless it is strict. */
+  | 'thin'
+  /** The test passes with a warning, even if it is strict. */
+  | 'note';
+
+interface Traits {
+  readonly grade: Grade;
   /** The programs may not work even without faults, so Schism saves what they have printed. */
   readonly needsLog?: true;
   /** Its remedy is a longer duration, although the next run of a search may not need that. */

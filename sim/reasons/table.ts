@@ -56,7 +56,7 @@ export function isCode(text: string): text is Code {
 }
 
 /** A journal keeps its reasons with their messages, also after their code is gone. */
-const RETIRED: Row = { message: [], isGap: false };
+const RETIRED: Row = { message: [], grade: 'note' };
 
 export function rowOf(code: Code): Row {
   return isCode(code) ? ROWS[code] : RETIRED;

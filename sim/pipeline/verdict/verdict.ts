@@ -24,7 +24,7 @@ import {
   withKinds,
   type Tally,
 } from '../../evidence/index.ts';
-import { described, isGap, ofSingleRun, reason, type Reason } from '../../reasons/index.ts';
+import { described, ofSingleRun, preventsPass, reason, type Reason } from '../../reasons/index.ts';
 import { doubtsIn } from '../../rules/index.ts';
 import type { Expectation, Prepared, Scenario } from '../../scenario/index.ts';
 import { count, some } from '../../report/story/index.ts';
@@ -100,7 +100,7 @@ export function verdictOf(evidence: Evidence): Verdict {
   ofRuns.push(...doubtsIn(tally, failures.length > 0 ? violated : undefined));
   if (hasFinished) reasons.push(...unreachedGoals(evidence));
   for (const missing of isMissing ? [] : notShown(evidence)) {
-    if (hasOwnSeed(evidence) || (strict && isGap(missing))) reasons.push(missing);
+    if (hasOwnSeed(evidence) || preventsPass(missing, strict)) reasons.push(missing);
     else warnings.push(missing);
   }
   for (const warning of [
@@ -108,7 +108,7 @@ export function verdictOf(evidence: Evidence): Verdict {
     ...refusalWarnings(scenario, tally),
     ...(evidence.warnings ?? []),
   ]) {
-    if (strict && isGap(warning)) reasons.push(warning);
+    if (preventsPass(warning, strict)) reasons.push(warning);
     else warnings.push(warning);
   }
   const details = { failures, reasons, ...(warnings.length > 0 && { warnings }) };

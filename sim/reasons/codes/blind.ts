@@ -7,70 +7,70 @@ export const blindRows = {
       '{values} of {passed} values violated {invariants}, which ended their runs, so the predicate',
       'saw only the start of their histories; also ask for run.holds(), or add that to `skip`',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'holds-always-false': {
     message: [
       'every value violated {invariants}, but the predicate let them pass;',
       'return the result, as in (run) => run.holds(), or read run.violation if you expect one',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'values-not-run': {
     message: ['the predicate ran none of the generated scenarios; call holds() of each'],
-    isGap: true,
+    grade: 'thin',
   },
   'node-never-replied': {
     message: [
       '{nodes} got requests, but never replied to one;',
       'let a node that cannot serve a request forward it, or reply with the error 11',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'node-fell-silent': {
     message: ['{runs} of the runs had no verdict, because a node stayed silent to the end: {why}'],
-    isGap: true,
+    grade: 'thin',
   },
   'commits-never-listed': {
     message: [
       'offsets were committed, but no list_committed_offsets returned one, so none was checked;',
       'store the offsets of commit_offsets, and list them',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'request-abandoned': {
     message: [
       'without a fault, a client stopped waiting for {request}, so service/no-hang cannot tell',
       "whether it hangs; remove the client's timeout, or make it longer than the recovery time",
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'operation-left-open': {
     message: [
       '{operation} was open when its process exited with nothing left to run, so it may hang;',
       'if the program stops waiting for it, let the function that `operation` calls throw then',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'named-unchecked': {
     message: [
       'no run tested {invariants}, which the scenario names;',
       'add the faults or requests that exercise it, or make more runs',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'expected-violation-unseen': {
     message: [
       'the search ended at its first violation, and has not seen {invariants} violated;',
       'give each expected violation a scenario of its own, and `skip` the others there',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'finally-result-ignored': {
     message: [
       'finally returned {result}, which counts as a pass;',
       'to fail, throw, or return false, a string, or only `key` and `message` of each violation',
     ],
-    isGap: true,
+    grade: 'thin',
   },
 } as const satisfies Record<string, Row>;

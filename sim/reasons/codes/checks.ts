@@ -9,14 +9,14 @@ export const checkRows = {
       'if a value is written twice, avoid deletes and retries, or require `linearizable`; if the ' +
         'search reached a limit, use fewer clients or a shorter `duration`',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'check-cut-short': {
     message: [
       '`max_events` ended {runs} of the runs early, so they did not check {invariants};',
       'look for messages that answer each other without end, or raise `max_events`',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'added-phase-abandoned': {
     meaning: [
@@ -24,41 +24,41 @@ export const checkRows = {
         'the rest of those runs counts',
       'if the message quotes your own invariant, let it skip the nodes that are down',
     ],
-    isGap: false,
+    grade: 'note',
   },
   'defaults-unchecked': {
     meaning: [
       'the list `invariants` replaces the defaults, and neither it nor `skip` has all of them',
       'write the line that the message shows, or name the defaults under `skip`',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'field-always-undefined': {
     message: [
       '`observe` names {fields}, but never had a value there, so no check has read one;',
       'correct what the field reads, or leave it out',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'decisions-all-alike': {
     message: [
       'the nodes took different commands, but only ever decided {value}, so they could not',
       'disagree; let `decisions` show the decided commands',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'vote-for-null': {
     message: [
       'in {runs} of the runs, a node voted for null; a decision of null counts as none, so it',
       "agrees with any value; show a no-op as another value, such as 'no-op'",
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'command-always-threw': {
     message: [
       'no {type} command succeeded, and `submit` threw {errors};',
       'such an error counts as a refusal, so correct its cause if it is a bug',
     ],
-    isGap: true,
+    grade: 'thin',
   },
 } as const satisfies Record<string, Row>;

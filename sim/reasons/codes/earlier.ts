@@ -11,48 +11,48 @@ export const earlierRows = {
       },
       { text: 'give their entries `continue: true`', with: ['continuableEntry'] },
     ],
-    isGap: true,
+    grade: 'untested',
   },
   'regression-undecided': {
     meaning: [
       'The runs near a regression file were cut short, or tested nothing.',
       'Allow more time. If its rule is gone for good, delete the file.',
     ],
-    isGap: true,
+    grade: 'untested',
   },
   'regression-unread': {
     meaning: [
       'A regression file could not be read, or its failure could not be tried.',
       'Repair the file as the message says, or delete it.',
     ],
-    isGap: true,
+    grade: 'untested',
   },
   'regression-outdated': {
     meaning: [
       'The test no longer allows a fault that a regression file needs.',
       'Allow that fault again, or delete the file.',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'known-failure': {
     meaning: [
       'Runs had a failure that `known` accepts. This is only ever a warning.',
       'Fix the bug, and then remove its entry.',
     ],
-    isGap: false,
+    grade: 'note',
   },
   'known-not-seen': {
     meaning: [
       'No run had the failure of an entry of `known`. This is only ever a warning.',
       'If the bug is fixed, remove its entry. If it is rare, keep it.',
     ],
-    isGap: false,
+    grade: 'note',
   },
   'known-too-wide': {
     meaning: [
       'An entry of `known` accepts failures whatever their cause. Only a warning.',
       'Replace it by the entry that a report prints without it, or by its key and a `message`.',
     ],
-    isGap: false,
+    grade: 'note',
   },
 } as const satisfies Record<string, Row>;

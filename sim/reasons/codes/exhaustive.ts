@@ -8,6 +8,6 @@ export const exhaustiveRows = {
       'remembers, and may miss a violation; run the default search too, or give a monitor of',
       'your own a `hash` of its memory, or `hash: () => 0` if it has none',
     ],
-    isGap: true,
+    grade: 'thin',
   },
 } as const satisfies Record<string, Row>;

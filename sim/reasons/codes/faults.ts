@@ -8,7 +8,7 @@ export const faultRows = {
       'a fault of the scenario did not happen: it exceeds `{bounds}`;',
       'raise that number in `bounds`, or remove the fault',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'fault-matched-no-node': {
     message: ['entry {entry} of faults was never injected: it matched no node'],
@@ -24,7 +24,7 @@ export const faultRows = {
       },
       'name other nodes',
     ],
-    isGap: true,
+    grade: 'untested',
   },
   'fault-too-late': {
     message: ['entry {entry} of faults was never injected: no run reached {atMs}'],
@@ -33,7 +33,7 @@ export const faultRows = {
       { ...LONGER_RUN, with: ['entryAfterEnd'] },
       { ...MORE_RUNS, with: ['severalRuns'], without: ['entryAfterEnd'] },
     ],
-    isGap: true,
+    grade: 'untested',
     variesByRun: true,
   },
   'fault-condition-unmet': {
@@ -42,13 +42,13 @@ export const faultRows = {
       '"when: {when}" did not become true early enough in {durationMs}',
     ],
     remedies: ['use "at" instead', TIME_TO_DECIDE],
-    isGap: true,
+    grade: 'untested',
     variesByRun: true,
   },
   'no-random-fault': {
     message: ['none of random_faults was injected in {durationMs}'],
     remedies: ['lower "every"', LONGER_RUN],
-    isGap: true,
+    grade: 'untested',
     variesByRun: true,
   },
   'fault-kinds-unused': {
@@ -56,7 +56,7 @@ export const faultRows = {
       'no fault of these kinds was injected in {runs} runs: {kinds};',
       'allow more runs or more time, or remove a kind that cannot affect this system',
     ],
-    isGap: true,
+    grade: 'thin',
     isSymptom: true,
   },
   'no-request-hit': {
@@ -70,7 +70,7 @@ export const faultRows = {
       { ...MORE_RUNS, with: ['programs', 'runBudget'] },
       'remove this fault',
     ],
-    isGap: true,
+    grade: 'thin',
     isSymptom: true,
   },
   'connections-unbroken': {
@@ -78,7 +78,7 @@ export const faultRows = {
       'the default faults do not try {kinds};',
       'to restart processes and reset connections too, write faults: [{faults}]',
     ],
-    isGap: false,
+    grade: 'note',
   },
   'no-byzantine-tolerance': {
     message: [
@@ -92,7 +92,7 @@ export const faultRows = {
         instead: { beyondTolerance: 'name one, as in `byzantine: [n1]`' },
       },
     ],
-    isGap: true,
+    grade: 'untested',
   },
   'no-lie-told': {
     message: [
@@ -105,14 +105,14 @@ export const faultRows = {
         instead: { byzantineFault: 'let its `byzantine` fault last longer or cover more messages' },
       },
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'attack-without-decision': {
     message: [
       'the lies were not aimed, because the class decided nothing in a run without faults;',
       'check that `submit` leads to a decision, and that `observe` shows it',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'attack-without-phases': {
     message: [
@@ -120,7 +120,7 @@ export const faultRows = {
       'different values of `type` in the outermost object,',
       'and a number with the same name, which ends in view, round, height, sequence or slot',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'attack-without-view': {
     message: [
@@ -129,7 +129,7 @@ export const faultRows = {
       'and that proposals and votes have different values of `type` in the outermost object;',
       'if the protocol never changes its view, set `bounds: { epochs: 0 }`',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'lies-unsigned': {
     message: [
@@ -137,7 +137,7 @@ export const faultRows = {
       'that Schism could renew; put the object that host.sign returns into the message as it is,',
       'and not as text or bytes',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'lies-unverified': {
     message: [
@@ -145,14 +145,14 @@ export const faultRows = {
       'although they were signed; it may not call host.verify, or reject them earlier',
       'for a checksum or a signature of its own, which you can turn off in the test',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'malformed-lie': {
     message: [
       'a correct node failed in {runs} of the runs, after a lie without a field that true messages',
       'always have; that is a bug unless a parser rejects such a message before your class gets it',
     ],
-    isGap: false,
+    grade: 'note',
     isAboutStep: true,
   },
   'borrowed-lie': {
@@ -161,7 +161,7 @@ export const faultRows = {
       'that is a bug if `host.sign` makes all signatures of your class, and `strict: true` then',
       'makes it a failure',
     ],
-    isGap: false,
+    grade: 'note',
     isAboutStep: true,
   },
   'spoiled-evidence-accepted': {
@@ -170,7 +170,7 @@ export const faultRows = {
       'unless it does not need that evidence,',
       'check its signatures, its distinct signers and its size',
     ],
-    isGap: false,
+    grade: 'note',
     isAboutStep: true,
   },
   'no-byzantine-fault': {
@@ -180,17 +180,17 @@ export const faultRows = {
       LONGER_RUN,
       { text: 'search the scenario', instead: { search: MORE_RUNS.text } },
     ],
-    isGap: true,
+    grade: 'untested',
   },
   'byzantine-not-a-host': {
     message: ['`byzantine` lists {names}, so no program lied;', 'choose among the hosts {hosts}'],
-    isGap: true,
+    grade: 'untested',
   },
   'exited-before-faults': {
     message: [
       '{programs} had exited before the faults began, so that work was not tested with faults;',
       "keep such a program running with a timer, or give it ready: 'exit' if it only prepares",
     ],
-    isGap: true,
+    grade: 'thin',
   },
 } as const satisfies Record<string, Row>;

@@ -11,7 +11,7 @@ export const hitRows = {
       { ...MORE_RUNS, with: ['drawnKindMayHit', 'runBudget'] },
       'remove it',
     ],
-    isGap: true,
+    grade: 'thin',
     isSymptom: true,
   },
 } as const satisfies Record<string, Row>;

@@ -9,7 +9,7 @@ export const lockRows = {
       'committed block; if it does, a replica has voted for a block with an unknown ancestor and',
       'no proof, so review its check of certificates',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'locks-excused': {
     message: [
@@ -17,6 +17,6 @@ export const lockRows = {
       'because a fault had removed the lock from the disk,',
       'or a node had stopped before it could show its votes',
     ],
-    isGap: false,
+    grade: 'note',
   },
 } as const satisfies Record<string, Row>;

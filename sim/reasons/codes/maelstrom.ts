@@ -7,13 +7,13 @@ export const maelstromRows = {
       '{argument} has a wrong dash, so it went to the node and had no effect on the test;',
       'type it again with plain hyphens',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'unanswered-after-fault': {
     message: [
       'no request was answered from the first fault on, so the faults tested nothing;',
       'raise the time limit',
     ],
-    isGap: true,
+    grade: 'thin',
   },
 } as const satisfies Record<string, Row>;

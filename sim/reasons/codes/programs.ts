@@ -9,13 +9,13 @@ export const programRows = {
       'print the JSON directly after `schism:`;',
       'if the line is no report, add programs/reports-are-read to `skip`',
     ],
-    isGap: true,
+    grade: 'thin',
     isAboutStep: true,
   },
   'restart-undecided': {
     message: ['{nodes} had just failed when the run ended, and may never come back'],
     remedies: [LONGER_RUN, 'use a search, which waits for the restart'],
-    isGap: false,
+    grade: 'note',
   },
   'check-ended-early': {
     message: [
@@ -23,7 +23,7 @@ export const programRows = {
       '{runs} of the runs; fix that failure, or if the test only runs out of data, give it more',
       'or end the check with checkedUntil (in a scenario: checked_until)',
     ],
-    isGap: true,
+    grade: 'thin',
     isAboutStep: true,
   },
   'still-stopping': {
@@ -31,7 +31,7 @@ export const programRows = {
       'a program that received SIGTERM was still within its grace period after {durationMs}',
     ],
     remedies: [LONGER_RUN],
-    isGap: true,
+    grade: 'untested',
     variesByRun: true,
   },
   'unhandled-exception': {
@@ -40,7 +40,7 @@ export const programRows = {
       'list programs/no-unhandled-exception and the defaults under `invariants` to fail the test,',
       'or under `skip` if this is intended',
     ],
-    isGap: false,
+    grade: 'note',
     isAboutStep: true,
   },
   'stop-unexplained': {
@@ -49,7 +49,7 @@ export const programRows = {
       'look for state that the failed write has left wrong;',
       "if the node stops on purpose, throw the write's error, or give it as the `cause`",
     ],
-    isGap: true,
+    grade: 'thin',
     isAboutStep: true,
   },
   'exit-in-outage': {
@@ -58,14 +58,14 @@ export const programRows = {
       'into a fault of the kind {fault}: {exit};',
       'let it keep trying, or give it `restart: 1s` to test what follows',
     ],
-    isGap: false,
+    grade: 'note',
   },
   'calls-refused': {
     message: [
       'these calls are not simulated, so they returned an error: {calls};',
       'test the code that needs them on Linux',
     ],
-    isGap: false,
+    grade: 'note',
   },
   'loader-hook-ignored': {
     message: [
@@ -75,17 +75,17 @@ export const programRows = {
       'put a stub into require.cache',
       { text: "give the program runtime: 'node'", with: ['programs'] },
     ],
-    isGap: true,
+    grade: 'thin',
   },
   unconfirmed: {
     message: ['the simulator may have decided this result:', '{doubt}'],
-    isGap: true,
+    grade: 'thin',
   },
   'no-traps': {
     message: [
       'threads of {file} changed only at system calls, because it is {why};',
       'to find races at locks and channels, test a build with symbols whose code is read-only',
     ],
-    isGap: false,
+    grade: 'note',
   },
 } as const satisfies Record<string, Row>;

@@ -7,7 +7,7 @@ export const progressRows = {
       '{invariant} saw a stall, but this fault excuses it: {fault};',
       'end that fault earlier, to test whether the cluster recovers',
     ],
-    isGap: true,
+    grade: 'thin',
     isAboutStep: true,
   },
   'progress-check-cut': {
@@ -17,7 +17,7 @@ export const progressRows = {
       'look in its run for messages that answer each other without end; if the traffic is right, ' +
         'reduce it, or raise `max_events` if the message names it',
     ],
-    isGap: true,
+    grade: 'thin',
     isAboutStep: true,
   },
   'idle-member-stays-behind': {
@@ -26,7 +26,7 @@ export const progressRows = {
       'name {invariant} under `invariants` to fail on this,',
       'or under `skip` if members may learn only with the next command',
     ],
-    isGap: false,
+    grade: 'note',
     isAboutStep: true,
   },
   'stalled-on-further-requests': {
@@ -35,7 +35,7 @@ export const progressRows = {
       'but violated {invariant} when it got further requests;',
       'to fail on this, write `stop_at_warning: stalled-on-further-requests`',
     ],
-    isGap: false,
+    grade: 'note',
     isAboutStep: true,
   },
 } as const satisfies Record<string, Row>;

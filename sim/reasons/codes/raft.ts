@@ -10,7 +10,7 @@ const COMMANDS = {
 export const raftRows = {
   'raft-other-shape': {
     message: ["Raft's invariants are off, because an observation does not fit them:", '{problem}'],
-    isGap: true,
+    grade: 'thin',
     isAboutStep: true,
   },
   'raft-term-lost': {
@@ -18,7 +18,7 @@ export const raftRows = {
       'a server came back with a lower term than it had reported;',
       'store the term and the vote before reporting or sending them, and load them at the start',
     ],
-    isGap: false,
+    grade: 'note',
     isAboutStep: true,
   },
   'raft-commit-on-minority': {
@@ -26,7 +26,7 @@ export const raftRows = {
       'a leader committed an entry that most servers had not reported;',
       'unless they report late or do not vote, check matchIndex and the commit rule',
     ],
-    isGap: false,
+    grade: 'note',
     isAboutStep: true,
   },
   'raft-entry-lost': {
@@ -35,7 +35,7 @@ export const raftRows = {
       'unless a report was late, store entries before acknowledging them,',
       'and cut the log only at a conflict',
     ],
-    isGap: false,
+    grade: 'note',
     isAboutStep: true,
   },
   'raft-vote-changed': {
@@ -43,7 +43,7 @@ export const raftRows = {
       'a server reported a vote, and later another or none in the same term;',
       'store the vote before reporting or sending it, and clear it only when the term rises',
     ],
-    isGap: false,
+    grade: 'note',
     isAboutStep: true,
   },
   'raft-votes-missing': {
@@ -52,7 +52,7 @@ export const raftRows = {
       '(all servers are voters, unless `electorates` lists them);',
       'store each vote, and count it only in its term',
     ],
-    isGap: false,
+    grade: 'note',
     isAboutStep: true,
   },
   'raft-old-term-committed': {
@@ -60,7 +60,7 @@ export const raftRows = {
       'a leader committed up to an entry of an earlier term;',
       'unless a report was late, count copies only for entries of the current term',
     ],
-    isGap: false,
+    grade: 'note',
     isAboutStep: true,
   },
   'counted-not-stored': {
@@ -68,7 +68,7 @@ export const raftRows = {
       'a node counted a vote or pre-prepare that its sender had not stored;',
       'call effects.persist() before sending it, unless a restarted node cannot send another',
     ],
-    isGap: false,
+    grade: 'note',
     isAboutStep: true,
   },
   'raft-no-server': {
@@ -76,24 +76,24 @@ export const raftRows = {
       'no run tested {invariants}:',
       'no node called observe({ role, term, commitIndex, log })',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'raft-no-leader': {
     message: ["no run tested {invariants}: no node observed the role 'leader'"],
     remedies: [LONGER_RUN, 'fix the election'],
-    isGap: true,
+    grade: 'thin',
     needsLog: true,
     variesByRun: true,
   },
   'raft-no-entry': {
     message: ['no run tested {invariants}: no log had an entry'],
     remedies: [COMMANDS, 'check that the leader appends the commands that it gets'],
-    isGap: true,
+    grade: 'thin',
   },
   'raft-no-commit': {
     message: ['no run tested {invariants}: no commitIndex rose above 0'],
     remedies: [COMMANDS, 'fix the commit rule'],
-    isGap: true,
+    grade: 'thin',
   },
   'raft-liveness-untested': {
     message: [
@@ -101,7 +101,7 @@ export const raftRows = {
       'faults; their length is `electionTimeoutMs`, if a server observes that',
     ],
     remedies: [LONGER_RUN],
-    isGap: true,
+    grade: 'untested',
     variesByRun: true,
   },
 } as const satisfies Record<string, Row>;

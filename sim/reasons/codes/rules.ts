@@ -14,7 +14,7 @@ export const ruleRows = {
   'named-untested': {
     message: ['no run tested {invariants}, which the scenario names'],
     remedies: ['add the faults or requests that exercise it', TIME_TO_DECIDE],
-    isGap: true,
+    grade: 'untested',
   },
   'liveness-untested': {
     message: ['no run gave {invariants} enough time without faults'],
@@ -23,7 +23,7 @@ export const ruleRows = {
       { ...LONGER_RUN, without: ['excusedStall'] },
       MORE_RUNS,
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'progress-stalled': {
     message: [
@@ -32,7 +32,7 @@ export const ruleRows = {
       'or under `skip` if the class does not promise it;',
       'for a PBFT, in which a replica may wait, name liveness/cluster-decides',
     ],
-    isGap: true,
+    grade: 'thin',
     isAboutStep: true,
   },
   'progress-left-open': {
@@ -42,14 +42,14 @@ export const ruleRows = {
       '`max_events`; consensus also needs a running quorum of known members',
     ],
     remedies: [{ text: 'observe `electorates`', without: ['electorates'] }],
-    isGap: true,
+    grade: 'thin',
   },
   'never-exercised': {
     message: [
       'no run exercised {invariants}: there was never anything to check;',
       'add the faults or requests that exercise it, or `skip` it',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'violated-while-node-down': {
     message: [
@@ -57,7 +57,7 @@ export const ruleRows = {
       'give it `needsOnlyQuorum: true` if it must hold then,',
       'and otherwise `needsOnlyQuorum: false`',
     ],
-    isGap: false,
+    grade: 'note',
     isAboutStep: true,
   },
   'end-unreached': {
@@ -65,7 +65,7 @@ export const ruleRows = {
       'no run reached its end, so `atEnd` of {invariants} was never called;',
       'allow more runs, or use the strategy `timelines`',
     ],
-    isGap: false,
+    grade: 'note',
   },
   'holds-vacuously': {
     message: ['{invariants} had nothing to check'],
@@ -73,7 +73,7 @@ export const ruleRows = {
       { text: 'add the requests, faults or time that exercise the property', instead: TIMEOUTS },
       'list it under `skip`',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'default-clients-unserved': {
     message: ['no operation of the default clients was confirmed in {durationMs}'],
@@ -83,7 +83,7 @@ export const ruleRows = {
       LESS_LOSS,
       'turn the clients off with `workload: { clients: 0 }`',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'not-shown': {
     message: ['the scenario is to show {missing}, which did not happen {when}'],
@@ -93,21 +93,21 @@ export const ruleRows = {
       { text: 'change its duration or seed', without: ['stopAfterSchedule'], instead: TIMEOUTS },
       'delete the line `shows: [{shows}]` if that is no longer its point',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'not-reached': {
     message: [
       '{wanted} was not reached in {extent}, which does not show that it cannot happen;',
       '{remedy}',
     ],
-    isGap: true,
+    grade: 'untested',
   },
   unreachable: {
     message: [
       '{wanted} is unreachable within these bounds: it holds in none of their {states} states;',
       'raise --bounds to look further',
     ],
-    isGap: true,
+    grade: 'untested',
   },
   'few-runs-decided': {
     message: [
@@ -124,7 +124,7 @@ export const ruleRows = {
       { text: 'raise `bounds.requests`', with: ['requestBound'] },
       'look for a bug that stops progress',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'voting-excused': {
     message: ['consensus/voting excused a wrong step in {runs} of the runs'],
@@ -135,7 +135,7 @@ export const ruleRows = {
         with: ['byzantineNodes'],
       },
     ],
-    isGap: false,
+    grade: 'note',
   },
   'few-leader-changes': {
     message: [
@@ -148,7 +148,7 @@ export const ruleRows = {
       { text: 'check that `bounds` allows it', with: ['bounds'] },
       'observe no `role` if the leader is fixed',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'nothing-decided': {
     message: ['no node decided anything, so the invariants about decisions had nothing to check'],
@@ -160,7 +160,7 @@ export const ruleRows = {
       { text: 'check that `decided` of observe() rises', with: ['ownCode'] },
       STANDSTILL,
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'finally-never-ran': {
     message: [
@@ -174,7 +174,7 @@ export const ruleRows = {
       },
     ],
     remedies: [LONGER_RUN],
-    isGap: true,
+    grade: 'untested',
     variesByRun: true,
   },
   'sometimes-never-true': {
@@ -184,13 +184,13 @@ export const ruleRows = {
       'allow more faults',
       MORE_RUNS,
     ],
-    isGap: true,
+    grade: 'untested',
     needsLog: true,
   },
   'eventually-had-no-time': {
     message: ['{invariant} never became true, but had too little time to do so'],
     remedies: [LONGER_RUN],
-    isGap: true,
+    grade: 'untested',
     variesByRun: true,
   },
   'value-never-observed': {
@@ -199,14 +199,14 @@ export const ruleRows = {
       'check the spelling. For an optional field whose name the program computes,',
       "test `'name' in program`",
     ],
-    isGap: true,
+    grade: 'untested',
   },
   'value-read-of-list': {
     message: [
       'rules read {names}, but a program is a list of its instances;',
       'use `every` or `some`',
     ],
-    isGap: true,
+    grade: 'untested',
   },
   'value-only-in-code': {
     message: [
@@ -214,69 +214,69 @@ export const ruleRows = {
       'unless that happens only on error, check the spelling, and that the program gets that far.',
       'Otherwise observe it as false at the start',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'rule-field-missing': {
     message: ['{rule} reads {field}, which was never observed;', '{remedy}'],
-    isGap: true,
+    grade: 'thin',
   },
   'rule-value-unknown': {
     message: [
       '{rule} compares {field} with {value}, which it never was;',
       'its values include {values}',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'rule-field-misused': {
     message: ['{rule} uses {field} {how}'],
-    isGap: true,
+    grade: 'thin',
   },
   'rule-keeps-state': {
     message: [
       '{rule} {how}, so it mixes the states of all runs;',
       'a rule has no memory: observe what it must remember, or write a monitor',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'rule-node-unknown': {
     message: [
       '{rule} compares {field} with {value}, which is no node;',
       'the nodes include {values}',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'rule-may-be-wrong': {
     message: ['{doubt}', '(this is a guess, and changes no verdict)'],
-    isGap: false,
+    grade: 'note',
   },
   'rule-not-checked': {
     message: ['the rule "{title}" of {module} is not checked;', '{remedy}'],
-    isGap: true,
+    grade: 'thin',
   },
   'note-never-made': {
     message: ["finally reads noted('{name}'), but no client notes it;", 'check the spelling'],
-    isGap: true,
+    grade: 'thin',
   },
   'rules-in-test': {
     meaning: [
       'A saved scenario has rules that use variables of the test that saved it.',
       'Run that test.',
     ],
-    isGap: true,
+    grade: 'untested',
   },
   'invariants-untested': {
     meaning: [
       'A single run ended before invariants that it must decide were tested.',
       'Raise the duration or `max_events`.',
     ],
-    isGap: true,
+    grade: 'untested',
   },
   'voting-rule-broken': {
     message: [
       'a promise, vote or decision broke a rule of consensus/voting in {runs} of the runs;',
       'add that id to `invariants` to fail the test, or to `skip` if the rules do not apply',
     ],
-    isGap: false,
+    grade: 'note',
     isAboutStep: true,
   },
   'symbol-not-compared': {
@@ -284,6 +284,6 @@ export const ruleRows = {
       'the {values} of two nodes differ only under {field}, which Schism does not compare;',
       'give them a toJSON that returns what the nodes must agree on',
     ],
-    isGap: true,
+    grade: 'thin',
   },
 } as const satisfies Record<string, Row>;

@@ -5,18 +5,18 @@ import type { Row } from '../row.ts';
 export const searchRows = {
   'no-runs': {
     message: ['no run was completed;', 'allow more time'],
-    isGap: true,
+    grade: 'untested',
   },
   'one-run': {
     message: ['there was time for only one run;', 'allow more time'],
-    isGap: true,
+    grade: 'untested',
   },
   'max-events': {
     message: [
       'every run is cut short after {events} events (max_events);',
       'give the scenario a shorter duration',
     ],
-    isGap: true,
+    grade: 'untested',
   },
   'expected-violation-missing': {
     message: ['no violation within these bounds, but the scenario expects one'],
@@ -28,21 +28,21 @@ export const searchRows = {
       { text: 'allow more faults', without: ['exhaustiveSearch'] },
       'correct `expect`',
     ],
-    isGap: true,
+    grade: 'untested',
   },
   'plugin-missing': {
     message: [
       "a strict property ran under fast-check 5 without Schism's plugin, so it has no evidence;",
       'pass { plugins: [plugin()] } to fc.assert',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'violation-dropped': {
     message: [
       '{values} of {passed} values violated {invariants}, but the predicate let them pass;',
       'return the result, as in (run) => run.holds(), or read run.violation if you expect one',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'packages-slow': {
     message: [
@@ -50,7 +50,7 @@ export const searchRows = {
       "if that code keeps no state, write in the class's module:",
       'export const sharedPackages = {list}',
     ],
-    isGap: false,
+    grade: 'note',
   },
   'violated-beyond-bounds': {
     message: ['{invariants} was violated, but only after a run had left its bounds'],
@@ -58,7 +58,7 @@ export const searchRows = {
       { text: 'raise `bounds.epochs`', with: ['epochBound'] },
       { text: 'raise `bounds.requests`', with: ['requestBound'] },
     ],
-    isGap: false,
+    grade: 'note',
     isAboutStep: true,
   },
   'time-not-modelled': {
@@ -66,59 +66,59 @@ export const searchRows = {
       'an exhaustive search has no time, so it cannot check {invariants};',
       'run the default search too',
     ],
-    isGap: false,
+    grade: 'note',
   },
   'faults-not-modelled': {
     message: [
       "an exhaustive search leaves out the scenario's own faults;",
       'run the default search too',
     ],
-    isGap: false,
+    grade: 'note',
   },
   'states-unexplored': {
     message: [
       'no violation so far, but not everything within the bounds was explored;',
       'allow more states and time, or lower the bounds',
     ],
-    isGap: true,
+    grade: 'untested',
   },
   'no-event-possible': {
     message: [
       'no event is possible within these bounds, so nothing was tested;',
       'raise the bounds',
     ],
-    isGap: true,
+    grade: 'untested',
   },
   'mutant-not-caught': {
     message: ['the mutant {mutant} was not caught;', 'raise --budget'],
-    isGap: true,
+    grade: 'untested',
   },
   'search-cut': {
     meaning: [
       'A time limit ended a search early. `strict` and `requireAllRuns` forbid that.',
       'Raise the limit as the message says, or lower `runs`.',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'runs-undecided': {
     meaning: [
       'Some runs of `run --runs` ended before their invariants were tested.',
       'Repeat one with `--seed`: its verdict says why.',
     ],
-    isGap: true,
+    grade: 'untested',
   },
   'batch-abandoned': {
     meaning: [
       'A campaign gave up a batch of runs, or a scenario after several batches.',
       'Repeat the batch with the `search` flags in the message.',
     ],
-    isGap: true,
+    grade: 'untested',
   },
   'campaign-incomplete': {
     meaning: [
       'A campaign was stopped, lacks a shard, or has a damaged journal.',
       'Run `campaign resume`, or merge all shards.',
     ],
-    isGap: true,
+    grade: 'untested',
   },
 } as const satisfies Record<string, Row>;

@@ -12,7 +12,7 @@ export const serviceRows = {
         instead: { setup: 'and what `setup` does' },
       },
     ],
-    isGap: true,
+    grade: 'untested',
     needsLog: true,
     isSymptom: true,
   },
@@ -21,7 +21,7 @@ export const serviceRows = {
       '{program} listens only after the run has ended;',
       'give it ready: { port: {port} }, so that the times of faults count from when it listens',
     ],
-    isGap: true,
+    grade: 'untested',
   },
   'check-no-request': {
     message: ['no run tested {invariant}: no program received an HTTP request'],
@@ -31,7 +31,7 @@ export const serviceRows = {
         instead: { clients: 'let the client send HTTP requests to one of the programs' },
       },
     ],
-    isGap: true,
+    grade: 'untested',
   },
   'check-no-answer': {
     message: [
@@ -39,7 +39,7 @@ export const serviceRows = {
       'and there was too little time to distinguish a hang from a slow answer',
     ],
     remedies: [LONGER_RUN],
-    isGap: true,
+    grade: 'untested',
     needsLog: true,
     variesByRun: true,
   },
@@ -49,7 +49,7 @@ export const serviceRows = {
       { text: 'add faults', without: ['plannedFaults'] },
       { ...LONGER_RUN, with: ['plannedFaults'] },
     ],
-    isGap: true,
+    grade: 'untested',
     variesByRun: true,
   },
   'check-no-answer-after-fault': {
@@ -58,7 +58,7 @@ export const serviceRows = {
       'no request succeeded after the last fault;',
       'end every fault early enough for the service to recover before the run ends',
     ],
-    isGap: true,
+    grade: 'untested',
     isSymptom: true,
   },
   'stops-without-faults': {
@@ -66,7 +66,7 @@ export const serviceRows = {
       'the service stops working even without any fault: {failure};',
       'fix that first, or raise `recoveryTime` if it comes back later',
     ],
-    isGap: true,
+    grade: 'untested',
     needsLog: true,
   },
   'check-no-stop': {
@@ -78,7 +78,7 @@ export const serviceRows = {
       },
       { ...MORE_RUNS, with: ['stopFault', 'runBudget'] },
     ],
-    isGap: true,
+    grade: 'untested',
   },
   'write-invalid': {
     message: [
@@ -86,6 +86,6 @@ export const serviceRows = {
       'correct the statement, its values or the schema;',
       'if the error is intended, add programs/writes-are-valid to `skip`',
     ],
-    isGap: true,
+    grade: 'thin',
   },
 } as const satisfies Record<string, Row>;

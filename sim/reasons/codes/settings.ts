@@ -8,14 +8,14 @@ export const settingRows = {
       '{level} consistency was not checked, because there are no clients;',
       'add workload: { clients: 3 }, or remove consistency_requirement',
     ],
-    isGap: true,
+    grade: 'untested',
   },
   'requirement-no-operations': {
     message: [
       '{level} consistency was not checked: no operation was recorded;',
       'call `operation` in a client, or remove the requirement',
     ],
-    isGap: true,
+    grade: 'untested',
   },
   'requirement-no-reads': {
     message: [
@@ -32,7 +32,7 @@ export const settingRows = {
         },
       },
     ],
-    isGap: true,
+    grade: 'untested',
   },
   'requirement-undecided': {
     message: ['the check of {level} consistency reached no result in any run'],
@@ -44,47 +44,47 @@ export const settingRows = {
       },
       { text: 'run the default search', with: ['exhaustiveSearch'] },
     ],
-    isGap: true,
+    grade: 'untested',
   },
   'requirement-skipped': {
     message: ['{level} consistency was not checked, because `skip` names it'],
-    isGap: false,
+    grade: 'note',
   },
   'needs-unmet': {
     message: ['this test lacks what it needs to show the effect of {name};', 'set {keys}'],
-    isGap: true,
+    grade: 'thin',
   },
   'rule-ignored': {
     message: [
       'the built-in protocol has no rule {names}, so it ran without that change;',
       'replace only the fields of its `paperRules`',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'option-doubtful': {
     message: ['options.{option}: {why}'],
-    isGap: false,
+    grade: 'note',
   },
   'timeout-too-short': {
     message: [
       '`{timeout}` may expire after {leastMs}, but the answers for which it waits take',
       '{neededMs}; raise it, or leave it out to get a default that suits the latency',
     ],
-    isGap: false,
+    grade: 'note',
   },
   'regions-unused': {
     message: [
       'regions change nothing here, because every link has the same latency;',
       'add network_assumptions.region_latency_ms, or a fault that names a region',
     ],
-    isGap: false,
+    grade: 'note',
   },
   'region-not-tolerated': {
     message: [
       'the cluster cannot lose {regions}: such a region holds more nodes than may fail at once;',
       'use more regions, or raise failure_tolerance',
     ],
-    isGap: false,
+    grade: 'note',
   },
   'outages-unused': {
     message: ['no run reached the crash of {groups}'],
@@ -93,28 +93,28 @@ export const settingRows = {
       { text: 'raise `max_events`', with: ['cutRuns'] },
       { ...LONGER_RUN, with: ['stopAfterSchedule'] },
     ],
-    isGap: false,
+    grade: 'note',
   },
   'unavailable-by-design': {
     message: [
       'the service may stop while the tolerated nodes are down: {cause};',
       'to keep serving, {alternative}',
     ],
-    isGap: false,
+    grade: 'note',
   },
   'unavailable-in-outage': {
     message: [
       'clients got less than half their earlier rate in the second half of the outage of {groups};',
       'look in the story for repeated elections, and compare `retry` and `options` with the advice',
     ],
-    isGap: false,
+    grade: 'note',
   },
   'problem-type-unused': {
     message: [
       'problem_type: {problem} changes nothing here, and {protocol} is made for another problem;',
       'remove `protocol` to get the advised one',
     ],
-    isGap: false,
+    grade: 'note',
   },
   'tolerance-unused': {
     message: ['no node failed, so failure_tolerance: {failures} was not tested'],
@@ -126,7 +126,7 @@ export const settingRows = {
         instead: { plannedFaults: 'add a crash to the faults' },
       },
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'tolerance-too-high': {
     message: [
@@ -134,7 +134,7 @@ export const settingRows = {
       'even if nodes only crash;',
       'use {needed} nodes, or lower failure_tolerance',
     ],
-    isGap: false,
+    grade: 'note',
   },
   'partitions-unused': {
     message: ['no partition cut off a message with partition_probability: {probability}'],
@@ -146,25 +146,25 @@ export const settingRows = {
       { text: 'raise that probability', without: ['oneNode', 'certainPartitions'] },
       { ...LONGER_RUN, without: ['oneNode'] },
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'key-unused': {
     message: ['`{key}` has no effect {where};', 'remove it'],
-    isGap: false,
+    grade: 'note',
   },
   'shows-not-sought': {
     message: ['only `schism run` checks the `shows` of this file;', '{remedy}'],
-    isGap: false,
+    grade: 'note',
   },
   'initial-term-open': {
     message: [
       '`initial` lets {node} become a second leader of term {term}, even in a correct Raft;',
       'give every node a `term` of at least {term}',
     ],
-    isGap: false,
+    grade: 'note',
   },
   'spread-unused': {
     message: ['`spread` changes nothing with the latency shape {shape};', 'remove it'],
-    isGap: false,
+    grade: 'note',
   },
 } as const satisfies Record<string, Row>;

@@ -7,14 +7,14 @@ export const tryRows = {
       'no request reaches a dependency of the service.',
       'Name a URL that does, as in: schism try /orders',
     ],
-    isGap: true,
+    grade: 'untested',
   },
   'only-health-check': {
     message: [
       'nothing but the health check or the home page succeeded: {operations} did not.',
       'Name a request that succeeds, with valid data, as in: schism try /orders/1',
     ],
-    isGap: true,
+    grade: 'untested',
   },
   'behind-login': {
     message: ['no request got past the login: {operations}'],
@@ -28,14 +28,14 @@ export const tryRows = {
       },
       { text: 'name the URLs to test', without: ['urls'] },
     ],
-    isGap: true,
+    grade: 'untested',
   },
   'no-write-succeeded': {
     message: [
       'no request that writes succeeded, apart from a login: {operations}.',
       "Name a write that succeeds, with valid data, as in: schism try 'POST /orders BODY'",
     ],
-    isGap: true,
+    grade: 'untested',
   },
   'login-failed': {
     message: [
@@ -48,20 +48,20 @@ export const tryRows = {
       },
       'If the user must sign up first, give that request as an earlier --login',
     ],
-    isGap: true,
+    grade: 'untested',
   },
   'routes-unknown': {
     message: [
       'only the health check succeeded; the routes of {program} are unknown.',
       'Name URLs, as in: schism try /orders, or pass --openapi or --requests',
     ],
-    isGap: true,
+    grade: 'untested',
   },
   'guesses-unserved': {
     message: [
       'only the health check was tested: {program} serves no other path that its code mentions',
       '({paths}). Name its URLs, as in: schism try /orders, or for a worker: schism try /health',
     ],
-    isGap: true,
+    grade: 'thin',
   },
 } as const satisfies Record<string, Row>;

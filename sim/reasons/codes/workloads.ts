@@ -15,7 +15,7 @@ export const workloadRows = {
       'no run recorded operations that can be checked as {level};',
       'check the host names, and that both writes and reads get a response',
     ],
-    isGap: true,
+    grade: 'untested',
   },
   'no-operation-confirmed': {
     message: [
@@ -31,7 +31,7 @@ export const workloadRows = {
       LESS_LOSS,
       STANDSTILL,
     ],
-    isGap: true,
+    grade: 'untested',
     needsLog: true,
     variesByRun: true,
   },
@@ -40,36 +40,36 @@ export const workloadRows = {
       'operations arrived faster than the clients finished them, and the last ones waited',
       '{waitedMs} to begin; raise workload.clients, or lower per_second',
     ],
-    isGap: false,
+    grade: 'note',
   },
   'queue-not-shared': {
     message: [
       'operations waited for their own client while others were idle, which adds to the latency;',
       'add `queue: shared` to workload.arrivals',
     ],
-    isGap: false,
+    grade: 'note',
   },
   'no-command': {
     message: ['{machine} got no command;', 'add workload: { clients: 3 }'],
-    isGap: true,
+    grade: 'untested',
   },
   'state-unchanged': {
     message: [
       'no command changed the state of {machine};',
       'apply has to change its argument in place',
     ],
-    isGap: true,
+    grade: 'untested',
   },
   'replicas-not-compared': {
     message: ['no two replicas applied the same command of {machine}'],
     remedies: [LONGER_RUN, FEWER_FAULTS],
-    isGap: true,
+    grade: 'untested',
     variesByRun: true,
   },
   'history-undecided': {
     message: ['the check of {invariant} reached no result in any run'],
     remedies: [FEWER_CLIENTS, 'make `apply` deterministic'],
-    isGap: true,
+    grade: 'untested',
   },
   'history-no-read': {
     message: ['no run had a history with a confirmed read that could be checked'],
@@ -77,7 +77,7 @@ export const workloadRows = {
       { text: 'let a client read what it has written', without: ['generatedReads'] },
       'check that reads get an answer',
     ],
-    isGap: true,
+    grade: 'thin',
     needsLog: true,
   },
   'history-no-read-after-fault': {
@@ -89,7 +89,7 @@ export const workloadRows = {
       },
       'check that the service recovers',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'history-writes-unread': {
     message: [
@@ -99,7 +99,7 @@ export const workloadRows = {
       'check that writes are stored',
       { text: 'let a client read the same keys later', without: ['generatedReads'] },
     ],
-    isGap: true,
+    grade: 'thin',
     needsLog: true,
   },
   'no-reconnect': {
@@ -110,21 +110,21 @@ export const workloadRows = {
         instead: { breakFault: 'allow more runs' },
       },
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'no-saved': {
     message: [
       'the adapter has no saved(), so an edit whose replica has left may vanish;',
       'add it if the library can say that edits are safe',
     ],
-    isGap: false,
+    grade: 'note',
   },
   'order-unstated': {
     message: [
       'the replicas had the same elements in different orders;',
       'give the workload `ordered: true` if their order matters, and otherwise `ordered: false`',
     ],
-    isGap: true,
+    grade: 'thin',
   },
   'operation-pending': {
     message: [
@@ -132,12 +132,12 @@ export const workloadRows = {
       'the run was too short to call it a hang',
     ],
     remedies: [LONGER_RUN],
-    isGap: true,
+    grade: 'untested',
     variesByRun: true,
   },
   'malformed-reply': {
     message: ['some replies were malformed, so their requests count as indefinite:', '{reply}'],
-    isGap: true,
+    grade: 'thin',
     isAboutStep: true,
   },
   'workload-undecided': {
@@ -145,7 +145,7 @@ export const workloadRows = {
       'A workload has no history that can be checked, or one of its operations never succeeded.',
       'Correct the reply or the adapter that the message names, or make the runs longer.',
     ],
-    isGap: true,
+    grade: 'untested',
     needsLog: true,
   },
 } as const satisfies Record<string, Row>;
