@@ -85,6 +85,12 @@ test.each([
   ['term>', 'lacks a value'],
   ['term=1,2', 'expected a number'],
   ['role>2', 'never a number'],
+  ['role=leadr', 'role is never leadr; its values are follower, candidate, leader'],
+  ['role != leader,candidate', 'is never leader,candidate'],
+  ['granted=yes', 'its values are true'],
+  ['kind=fault', 'did you mean kind:fault?'],
+  ['node!=n1', 'did you mean -node:n1?'],
+  ['log.length > 2', 'only a list has a length'],
   ['at>soon', 'expected a time'],
   ['colour:red', 'unknown colour:'],
   ['node:n9', 'unknown node n9'],
@@ -104,7 +110,7 @@ type Raft = { currentTerm: number; commitIndex: number; log: { entries: unknown[
 test('"until" stops where its query becomes true', () => {
   expect(ask(stops, 'n5.role == leader')).toEqual([957]);
   expect(ask(stops, 'leader')).toEqual(store.summary.elections);
-  expect(ask(stops, 'n1.role = emperor')).toEqual([]);
+  expect(ask(stops, 'n2.role = leader')).toEqual([]);
   expect(ask(stops, 'at >= 3000')).toEqual(where(({ at }) => at >= 3_000_000).slice(0, 1));
   expect(ask(stops, 'type:RequestVote')).toEqual(ask(filter, 'type:RequestVote'));
   const states = new States(store);

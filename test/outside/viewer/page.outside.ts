@@ -197,7 +197,7 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     await page.click('[aria-label="last write of state.commitIndex"]');
     expect(await step(page)).toBe(at);
     await page.click('#more');
-    await page.fill('#until', 'n1.role = emperor');
+    await page.fill('#until', 'n2.role = leader');
     await page.keyboard.press('Enter');
     await searched(page);
     expect(await page.textContent('.notice')).toContain('does not become true');

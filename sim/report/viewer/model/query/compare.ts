@@ -3,6 +3,7 @@ import { didYouMean } from '../../../../support/suggest/index.ts';
 import { parseDuration } from '../../../../support/values/index.ts';
 import type { Fields, Values } from './fields.ts';
 import type { Comparison, Operator } from './grammar.ts';
+import { selectors } from './select.ts';
 import { matching, type Matches, type Work } from './work.ts';
 
 export interface Compared {
@@ -19,6 +20,8 @@ const HOLDS: Readonly<Record<Operator, (actual: number, wanted: number) => boole
   '>': (actual, wanted) => actual > wanted,
   '>=': (actual, wanted) => actual >= wanted,
 };
+
+const MOST_LISTED = 6;
 
 const isNumber = (text: string): boolean => /^-?\d+(?:\.\d+)?$/.test(text);
 
@@ -51,11 +54,12 @@ function* compareStates(fields: Fields, comparison: Comparison): Work<Compared |
   const { nodes, path } = placeOf(store.header.nodes, name);
   if (store.header.states === false)
     return `${name}: no row has this field, and no states are stored`;
-  const writes = (yield* fields.writesOf(path)).filter(({ node }) => nodes?.has(node) ?? true);
-  if (writes.every(({ values }) => values.length === 0)) return unknown(fields, name, path);
+  const ofAll = yield* fields.writesOf(path);
+  const writes = ofAll.filter(({ node }) => nodes?.has(node) ?? true);
+  if (writes.every(({ values }) => values.length === 0)) return unknown(fields, comparison, path);
   const test = testOf(
     comparison,
-    writes.map(({ values }) => values),
+    ofAll.map(({ values }) => values),
   );
   if (typeof test === 'string') return test;
   const holding = new Set<number>();
@@ -84,17 +88,26 @@ function placeOf(
   return { nodes, path: name.slice(prefix.length + 1) };
 }
 
-function unknown({ ofEvents, ofNodes }: Fields, name: string, path: string): string {
+function unknown({ ofEvents, ofNodes }: Fields, comparison: Comparison, path: string): string {
+  const { name } = comparison;
+  if (path.endsWith('.length')) return `unknown field ${name}; only a list has a length`;
   const known = name === path ? ['at', 'time', 'step', ...ofEvents, ...ofNodes] : [...ofNodes];
   const others = known.filter((one) => one !== path);
-  return `unknown field ${name}${didYouMean(path, others)}`;
+  return `unknown field ${name}${asSelector(comparison) || didYouMean(path, others)}`;
+}
+
+/** The hint for `node=n1`, or ''. */
+function asSelector({ name, operator, value }: Comparison): string {
+  if (!selectors.includes(name)) return '';
+  return `; did you mean ${operator === '!=' ? '-' : ''}${name}:${value}?`;
 }
 
 /** `all` are the values that the field ever has. `!=` needs the field to be there. */
 function testOf(
-  { name, operator, value }: Comparison,
+  comparison: Comparison,
   all: readonly Values[],
 ): ((values: Values) => boolean) | string {
+  const { name, operator, value } = comparison;
   const written = `${name} ${operator} ${value}`;
   const isOrder = operator !== '=' && operator !== '!=';
   if (!isNumber(value) && (isOrder || all.every((values) => values.every(isNumber)))) {
@@ -107,6 +120,16 @@ function testOf(
     isNumber(one) && isNumber(value)
       ? HOLDS[isOrder ? operator : '='](Number(one), Number(value))
       : !isOrder && one.toLowerCase() === value.toLowerCase();
+  if (!isNumber(value) && !all.some((values) => values.some(fits)))
+    return neverSeen(comparison, all);
   if (operator === '!=') return (values) => values.length > 0 && !values.some(fits);
   return (values) => values.some(fits);
+}
+
+/** The word may be misspelt, or be meant as a list or a pattern, so no count would answer it. */
+function neverSeen(comparison: Comparison, all: readonly Values[]): string {
+  const { name, value } = comparison;
+  const seen = [...new Set(all.flat())];
+  const listed = [...seen.slice(0, MOST_LISTED), ...(seen.length > MOST_LISTED ? ['…'] : [])];
+  return `${name} is never ${value}; its values are ${listed.join(', ')}${asSelector(comparison)}`;
 }

@@ -1,5 +1,5 @@
 /** What a query reads: the text of each row, and the values of a field throughout the run. */
-import { exactText, isMapping, isObject } from '../../../../engine/index.ts';
+import { exactText, isMapping } from '../../../../engine/index.ts';
 import { withBallots } from '../../../../support/values/index.ts';
 import { stateAfter } from '../../../../trace/index.ts';
 import type { TracedNode, TraceEvent } from '../../../../trace/index.ts';
@@ -157,8 +157,8 @@ function stateFields(state: unknown): object {
 function valuesIn({ panel, header }: Store, node: TracedNode, path: readonly string[]): Values {
   const fields = stateFields(node.state);
   const parent = valueAt(fields, path.slice(0, -1));
-  const isLength = path.length > 1 && path.at(-1) === 'length' && isObject(parent);
-  const value = isLength ? Object.keys(parent).length : valueAt(fields, path);
+  const isLength = path.at(-1) === 'length' && Array.isArray(parent);
+  const value = isLength ? parent.length : valueAt(fields, path);
   const own = value === undefined ? [] : [textOf(value)];
   const spelled = own.flatMap((text) => [text, withBallots(header.protocol, path, text)]);
   if (!PROJECTED.includes(path.join())) return spelled;

@@ -13,6 +13,8 @@ const FLAGS = new Map([
   ['log', Flag.logs],
 ]);
 
+export const selectors: readonly string[] = ['node', 'from', 'type', 'kind', 'step'];
+
 export const kinds: readonly string[] = [...kindNames, ...FLAGS.keys(), 'leader', 'violation'];
 
 /** Whether an event is selected, or why the selector cannot be used. */
@@ -36,7 +38,7 @@ function testOf(store: Store, name: string, value: string): Test | string {
     case 'step':
       return stepTest(value);
     default:
-      return `unknown ${name}:; use node:, from:, type:, kind: or step:, or write ${name}=${value}`;
+      return `unknown ${name}:; use ${selectors.join(':, ')}: or a comparison such as term=2`;
   }
 }
 
