@@ -5,7 +5,7 @@
 import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { globSync } from 'tinyglobby';
-import { assert, describe, expect, test } from 'vitest';
+import { assert, describe, expect, test, vi } from 'vitest';
 import { parse } from 'yaml';
 import manifest from '../../package.json' with { type: 'json' };
 import { digest } from '../../sim/frontends/campaign/records.ts';
@@ -148,6 +148,21 @@ describe.each([...regressionFolders])('each regression file in %s', (folder) => 
   });
 });
 
+slow('a regression file with a mask in the name of its rule still fails', async () => {
+  const copy = newFolder();
+  cpSync('test/released/9857d01f/regressions/counter', copy, { recursive: true });
+  const path = join(copy, 'always-once-7acc6869.regression');
+  writeFileSync(path, textOf(path).replaceAll('once', '***'));
+  const flags = ['--regressions', copy, '--out', `${newFolder()}/`];
+  const { err } = await exitsWith([1], 'run', 'test/released/9857d01f/counter.yaml', ...flags);
+  expect(err).toContain('still fails: always/once');
+});
+
+slow('programs with the Byzantine node n1 are inconclusive, and are told the hosts', async () => {
+  const { out } = await exitsWith([3], 'test/released/e6be4aa7/numbered.yaml', '--no-trace');
+  expect(out).toContain('lists n1, so no program lied; choose among the hosts app-1, app-2');
+});
+
 slow.each(samplesLike(/\.yaml$/))('the scenario %s is valid', async (path) => {
   await exitsWith([0], 'validate', path);
 });
@@ -248,6 +263,24 @@ slow('a journal keeps the codes, facts and strategies that no longer exist', asy
   for (const id of readdirSync(store).slice(0, 3))
     shown += (await exitsWith([0, 1, 3], 'campaign', 'report', id, '--store', store)).out;
   expectTold(shown, ['strategy: gone-phases', 'was not tried', 'cannot run in the simulated']);
+});
+
+slow('a new campaign knows the failure in a journal that has no keys', async () => {
+  const [stored, store] = ['test/released/9857d01f/campaign', newFolder()];
+  const { entry } = JSON.parse(textOf(join(stored, 'manifest.json')));
+  cpSync(stored, join(store, entry.id), { recursive: true });
+  // Campaigns are ordered by their start.
+  vi.useFakeTimers({ toFake: ['Date'], now: Date.parse(entry.started) + 60_000 });
+  const flags = ['--store', store, '--seed', entry.seed, '--runs', '60', '--jobs', '1'];
+  await cli(['campaign', 'start', entry.targets[0].file, ...flags]).finally(() =>
+    vi.useRealTimers(),
+  );
+  const { out } = await exitsWith([0], 'campaign', 'status', '--store', store, '--json');
+  const { id, findings } = JSON.parse(out);
+  expect(id).not.toBe(entry.id);
+  expect(findings).toContainEqual(
+    expect.objectContaining({ invariant: 'raft/leader-completeness', novelty: 'known' }),
+  );
 });
 
 const linkFiles = samplesLike(/\/links\.json$/).flatMap((path) => JSON.parse(textOf(path)));
