@@ -92,22 +92,11 @@ test.each([
   expect(found).toEqual([]);
 });
 
-/** The pages to which messages send users. */
-const namedByMessages = [
-  'docs/commands.md',
-  'docs/course-contract.md',
-  'docs/strategies.md',
-  'docs/teaching.md',
-  'docs/test-your-database.md',
-  'docs/wasm.md',
-  'sim/search/README.md',
-  'docs/programs.md',
-  'docs/your-class.md',
-];
-
 test('every page that a message names is there', () => {
-  const links = namedByMessages.map((link) => `[page](${link})`).join(' ');
-  expect(brokenLinks('README.md', links)).toEqual([]);
+  const code = sources.filter((path) => path.startsWith('sim/')).map(read);
+  const named = new Set(code.join('\n').match(/\b(?:docs|sim)\/[\w/-]+\.md\b/g));
+  expect(named).toContain('docs/commands.md');
+  expect([...named].filter((page) => !existsSync(page))).toEqual([]);
 });
 
 test('a missing file, folder or heading is noticed', () => {

@@ -21,7 +21,7 @@ faults:
   - { when: leader elected, after: 1s, crash: '{leader}', for: 1s }
 # Every invariant of Raft is checked after every event.
 expect: holds
-# A gap that this release knows, such as an untested check, makes the result inconclusive.
+# A gap, such as an untested check, makes the result inconclusive.
 strict: true
 
 # To see a failure, uncomment the last line: followers then accept entries

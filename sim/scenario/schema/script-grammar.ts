@@ -17,7 +17,6 @@ export type ScriptStep =
   /** With `isSkipped`, the time passes without any event. */
   | { readonly type: 'run'; readonly forUs: number; readonly isSkipped?: true }
   | { readonly type: 'run-until'; readonly condition: Condition }
-  /** As in a `TimedFault`, it may be any `Fault`. */
   | { readonly type: 'fault'; readonly fault: Fault };
 
 const EVENT_VERBS = ['deliver', 'fire', 'hold', 'drop', 'duplicate'] as const;

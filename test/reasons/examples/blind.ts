@@ -103,7 +103,6 @@ export const expecting = (...ids: string[]): Example =>
 
 export const historyAndHolds = asserting(brokenRuns, (one) => [one.history, one.holds()]);
 
-/** n1 sends its list, and then adds to it. */
 export const ofBlindChecks: Examples = {
   'history-cut-short': asserting(brokenRuns, (one) => one.history),
   'holds-always-false': asserting(brokenRuns, (one) => one.holds()),
