@@ -17,7 +17,7 @@ const bundle = process.argv[2] ?? join(root, 'sim/report/viewer/bundle');
 const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 
 const OF_PROGRAMS = [
-  /\/(?:cluster|classes|programs\/story)\/index\.ts$/,
+  /\/(?:cluster|classes|compose|programs\/story)\/index\.ts$/,
   /\/(?:maelstrom|maelstrom\/adapter|replicas)\/entry\.ts$/,
 ];
 

@@ -30,7 +30,8 @@ slow('a failure and `view` get a page, although the checkout cannot take it', ()
   const text = readFileSync('scenarios/raft/figure-8.yaml', 'utf8');
   writeFileSync(join(folder, 'bug.yaml'), text.replace(/^expect:.*(?:\n .*)*/m, ''));
   expect(schism('bug.yaml', '--seed', '1')).toMatchObject({ status: 1 });
-  expect(schism('view', 'out/bug-1.msgpack', '--html', 'view.html')).toMatchObject({ status: 0 });
+  const viewed = schism('view', 'out/bug-1.msgpack', '--html', 'view.html');
+  expect(viewed, 'the build of the page is silent').toMatchObject({ status: 0, stderr: '' });
   for (const page of ['out/bug-1.html', 'view.html']) {
     expect(readFileSync(join(folder, page), 'utf8').includes('bug-1.msgpack')).toBe(true);
   }
