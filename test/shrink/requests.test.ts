@@ -4,7 +4,7 @@ import { catalogue } from '../../sim/load/registry/index.ts';
 import { openAsWritten } from '../../sim/load/run/index.ts';
 import { failureOf, minimize, recordFailure, searchOf } from '../../sim/pipeline/index.ts';
 import { explore } from '../../sim/search/index.ts';
-import { runScenario } from '../../sim/trace/index.ts';
+import { readTrace, runScenario } from '../../sim/trace/index.ts';
 import { slow } from '../helpers/slow.ts';
 import { opened, recorded } from '../viewer/examples.ts';
 
@@ -24,6 +24,15 @@ test('a request has the number of its event or a stated one, and numbers only gr
   expect(await arrivalsOf(put(), put())).toEqual(['1 seq=0', '3 seq=2']);
   const stated = put(', request_number: 40');
   expect(await arrivalsOf(stated, put(), stated)).toEqual(['1 seq=40', '3 seq=41', '5 seq=42']);
+});
+
+test('the cause of a request is the step that sent it, whatever its number', async () => {
+  const text = `protocol: pbft
+cluster_config: { nodes: 4 }
+schedule: [crash n2, ${put(', request_number: 40')}]
+after_schedule: stop`;
+  const { trace } = readTrace(await recorded(text, '1'));
+  expect(trace?.events.at(-1)).toMatchObject({ kind: 'request', cause: 1 });
 });
 
 test('a request in flight arrives only by its step', async () => {

@@ -23,6 +23,6 @@ export function performRequest(world: World, fault: RequestFault): Performed {
     world.adversary?.signed(signature, content);
     Object.assign(request, { signature });
   }
-  world.schedule.add(EventKind.request, world.now, node, -1, request, '', '', sequence);
+  world.schedule.add(EventKind.request, world.now, node, -1, request, '', '', world.eventIndex);
   return { done: { ...fault, node: world.nodeIds[node] }, undo: null };
 }
