@@ -80,7 +80,7 @@ export interface ProgramState extends PhaseState {
   /** Its process has not started yet, because of `staggered_starts`. */
   isStaggered?: true;
   reporter?: Reporter;
-  /** It is a server under test. A trace without this mark is replayed with `spares_servers`. */
+  /** It is a server under test, and `spares_servers` is off. */
   readonly isTestedServer?: true;
 }
 

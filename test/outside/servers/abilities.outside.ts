@@ -1,10 +1,9 @@
 /** How an executable is declared does not decide what is done to it, or checked of it. */
 import { execFileSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { assert, beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { simulate } from '../../../sim/index.ts';
-import { readTrace, textHash, writeTrace } from '../../../sim/trace/index.ts';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
 import { isSkipped, missingC } from '../languages/nodes.ts';
 
@@ -127,21 +126,6 @@ describe.skipIf(isSkipped('the abilities of nodes', missingC))('an executable', 
     const race = { ...given, bug: 'race', command: MANY_RUNS };
     const outcome = await outcomeOf(declarations['a module'], race);
     expect(outcome).toEqual([0, expect.not.stringContaining('Exits')]);
-  });
-
-  test('replays a trace that has spared it without saying so, as 0.5.0 wrote them', async () => {
-    await outcomeOf(declarations['a module'], { scenario: { machine: { spares_servers: true } } });
-    const file = at(`case-${cases}-1.msgpack`);
-    const { trace } = readTrace(readFileSync(file));
-    assert(trace);
-    const text = trace.header.scenario.text.replace('"spares_servers":true', '');
-    expect(text).not.toContain('spares_servers');
-    const header = {
-      ...trace.header,
-      scenario: { ...trace.header.scenario, text, hash: textHash(text) },
-    };
-    writeFileSync(file, writeTrace({ ...trace, header }));
-    expect((await cli(['replay', file])).out).toContain('the same run');
   });
 
   test('gets the arguments, variables, files and init of its host', async () => {
