@@ -24,8 +24,7 @@ export function withSubmissions(steps: readonly Step[]): Step[] {
   return steps.map((step) => {
     const { kind, cause, ofClass, notes, at } = step;
     if (kind !== EventKind.request || !ofClass || !sendsCommand(steps[cause])) return step;
-    // The sequence number of such a request is the event that has sent it.
-    const ended = submissions.find(({ sequence }) => sequence === cause);
+    const ended = submissions.find(({ sequence }) => sequence === step.sequence);
     const note = ended
       ? `submit ${ended.ending} ${brief(ended.text)}`
       : `submit has not answered after ${ms(endUs - at)}`;

@@ -9,7 +9,7 @@ import { attempt, brief, type Step } from './step.ts';
 
 const LATE_MS = 100;
 
-type Input = Pick<Step, 'sender' | 'type' | 'content' | 'request' | 'message'>;
+type Input = Pick<Step, 'sender' | 'type' | 'content' | 'request' | 'sequence' | 'message'>;
 type Incoming = Pick<PendingEvent, 'kind' | 'from' | 'payload' | 'name' | 'key'>;
 
 export function actorName({ nodeIds, clients }: World, actor: number): string | null {
@@ -80,9 +80,10 @@ function wholeInput(world: World, { kind, from, payload, name, key }: Incoming):
         content: fieldsText(world, payload as AnyMessage, sender),
       };
     case EventKind.request: {
-      const { command } = payload as Request;
+      const { command, sequence } = payload as Request;
       const request = sender === null && command.type === 'put' ? requestName(payload) : undefined;
-      return { sender: sender ?? 'client', type: '', content: describeCommand(command), request };
+      const content = describeCommand(command);
+      return { sender: sender ?? 'client', type: '', content, request, sequence };
     }
     case EventKind.response: {
       const { response } = payload as Answer;

@@ -30,6 +30,8 @@ export interface Step {
   readonly message?: object;
   /** The name of a write that no client has sent, such as `script/2`. */
   readonly request?: string | undefined;
+  /** The number of the request that it delivers. */
+  readonly sequence?: number;
   /** What is unusual about its input: it is stale, late, a duplicate or a lie. */
   readonly notes: readonly string[];
   /** Its message has reached a node that is down. */
