@@ -50,7 +50,7 @@ inputs:
     description: The real server's executable; with several, one program=path per line
     default: ''
   strict:
-    description: With true, a gap such as a check without evidence makes a scenario inconclusive
+    description: With true, thin evidence makes a scenario inconclusive too
     default: 'false'
   require-all-runs:
     description: If true, a scenario is inconclusive if the time limit ends its runs

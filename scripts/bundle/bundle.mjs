@@ -3,7 +3,15 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { build } from 'esbuild';
-import { exported, OWN_FAST_CHECK, programs, root, write, writeEntries } from './entries.mjs';
+import {
+  exported,
+  OWN_FAST_CHECK,
+  PLUGIN,
+  programs,
+  root,
+  write,
+  writeEntries,
+} from './entries.mjs';
 
 /** @returns {Map<string, string>} the text of each source, by its path without the extension */
 export function readSources() {
@@ -92,6 +100,7 @@ async function bundle(outfile, sources) {
   const names = [
     ...exported().values(),
     ...Object.values(programs),
+    PLUGIN,
     ...having(/^export const task\b/m),
   ];
   // Each module is evaluated when it is first required.

@@ -11,6 +11,9 @@ export const OBSERVE = 'sim/programs/node/observe';
 /** The built code runs this pinned copy of fast-check. Only its types are of the user's copy. */
 export const OWN_FAST_CHECK = 'fast-check-4';
 
+/** Its `installIn` lets the user's copy of fast-check judge properties. */
+export const PLUGIN = 'sim/frontends/property/plugin';
+
 /** The file that starts a process or thread, and the module whose `start` it calls, if any. */
 export const programs = {
   'sim/cli/main': 'sim/cli/start',
@@ -68,6 +71,22 @@ const isOfNpm = /^\\W?schism\\b/.test(process.env.npm_lifecycle_script ?? '');
 if (isOfNpm && process.getBuiltinModule('fs').existsSync(sim)) await import(sim.href);
 else `;
 
+/**
+ * Only an entry gets the copy of fast-check that the test imports: a package has one for `import`
+ * and one for `require`, and Jest has one for each file. The matchers and `assertFixed` need none.
+ * @param {string} name
+ * @param {'import' | 'require'} how
+ */
+function installing(name, how) {
+  if (name !== 'sim/api/property') return '';
+  return `const { installIn, namesOfFastCheck } = loader.load('${PLUGIN}');
+for (const name of namesOfFastCheck('${how}')) {
+  try {
+    installIn(${how === 'import' ? 'await ' : ''}${how}(name));
+  } catch {}
+}\n`;
+}
+
 /** @param {string} name */
 const loaderFrom = (name) => `${posix.relative(posix.dirname(name), '.')}/load.cjs`;
 
@@ -80,12 +99,14 @@ export function writeEntries(folder, namesOf) {
     write(
       join(folder, `${name}.mjs`),
       `${ESM}const loader = ${required('import.meta.url', loaderFrom(name))};\n` +
-        `export const { ${namesOf(name).join(', ')} } = loader.load('${name}');\n`,
+        `export const { ${namesOf(name).join(', ')} } = loader.load('${name}');\n` +
+        installing(name, 'import'),
     );
     write(
       join(folder, `${name}.cjs`),
       `${CJS}const loader = ${required('__filename', loaderFrom(name))};\n` +
-        `module.exports = loader.load('${name}');\n`,
+        `module.exports = loader.load('${name}');\n` +
+        installing(name, 'require'),
     );
   }
   write(

@@ -3,7 +3,7 @@ import { familyOf, METRICS } from '../../sim/cli/campaign/metrics.ts';
 import { IGNORED, NOT_APPLIED, serviceSchema } from '../../sim/programs/compose/file/service.ts';
 import { KNOWN, UNSUPPORTED } from '../../sim/programs/compose/image/stand-ins.ts';
 import { CODES, fullTemplate, rowOf } from '../../sim/reasons/index.ts';
-import type { Code } from '../../sim/reasons/index.ts';
+import type { Code, Grade } from '../../sim/reasons/index.ts';
 import { support } from '../../sim/programs/linux/calls/support.ts';
 import { getRealm } from '../../sim/programs/node/host.ts';
 import { refusals } from '../../sim/programs/node/inside/modules/refusals.ts';
@@ -14,16 +14,32 @@ function codeCells(code: Code): Row {
   return [quoted([code]), 'message' in row ? fullTemplate(row) : row.meaning.join(' ')];
 }
 
+const GRADES: Readonly<Record<Grade, readonly [title: string, meaning: string]>> = {
+  untested: [
+    'Inconclusive',
+    'Something that you wrote was not tested, nothing happened, or Schism saw a bug that only ' +
+      'you can excuse. A test with one of these does not pass.',
+  ],
+  'if-asked': [
+    'Inconclusive if you asked',
+    'If `data.asked` names what you wrote, the test does not pass. Otherwise the code is about a ' +
+      'default, or about what another seed may supply, and is thin evidence.',
+  ],
+  thin: ['Thin evidence', 'The test passes with a warning, unless it is `strict`.'],
+  note: ['Advice', 'The test passes with a warning, even if it is `strict`.'],
+};
+
 export function codes(): string {
   const listed = (some: readonly Code[]): string => table(['code', 'message'], some.map(codeCells));
   return [
     'These are the codes of [a verdict](../inconclusive.md#the-verdict-in-json). ' +
       'A name in braces, other than `{leader}`, is a field of `data`. ' +
       'A message has only those of its remedies that apply to the test, or more specific ones.',
-    '## A strict test does not pass with these',
-    listed(CODES.filter((code) => rowOf(code).grade !== 'note')),
-    '## A strict test passes with these warnings',
-    listed(CODES.filter((code) => rowOf(code).grade === 'note')),
+    ...Object.entries(GRADES).flatMap(([grade, [title, meaning]]) => [
+      `## ${title}`,
+      meaning,
+      listed(CODES.filter((code) => rowOf(code).grade === grade)),
+    ]),
   ].join('\n\n');
 }
 

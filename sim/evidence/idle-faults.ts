@@ -6,6 +6,7 @@ import type { Fault, FaultedNodes, Target } from '../faults/index.ts';
 import { reason, type Reason } from '../reasons/index.ts';
 import { faultOf, faultModelOf, namedKindsOf, scheduledFaults } from '../scenario/index.ts';
 import { faultSubjectOf, type Scenario } from '../scenario/index.ts';
+import { askedFor, askedUnlessUnlucky } from './asked.ts';
 import { featuresOf } from './features.ts';
 import { endsDrift, faultsIn, hitsIn } from './injected.ts';
 
@@ -49,7 +50,9 @@ export function idleFaultWarnings(scenario: Scenario, tally: Readonly<Tally>): R
     const isToldElsewhere = own.length === 0 && named.isUntold !== true;
     if (mayHit && (isToldElsewhere || (named.isDrawn && !judgesDrawn))) continue;
     const { instead, purpose } = substituteFor(named.target, subject);
-    const data = { kind: named.name, needs: named.target.needs, instead };
+    const kinds = [named.name];
+    const asked = mayHit ? askedUnlessUnlucky(scenario, tally, kinds) : askedFor(scenario, kinds);
+    const data = { kind: named.name, needs: named.target.needs, instead, ...asked };
     const advice = `${instead.map((kind) => `\`${kind}\``).join(' or ')} ${purpose}`;
     const features = {
       ...featuresOf(scenario, tally),

@@ -18,7 +18,7 @@ import { requestsText } from './covered.ts';
 import { faultsIn } from './injected.ts';
 import { runsByCheck, untestedIn } from './outcomes.ts';
 import { raftReasons } from './raft-inconclusive.ts';
-import { described, reason, type Reason } from '../reasons/index.ts';
+import { askedBy, described, reason, type Reason } from '../reasons/index.ts';
 import { namedReasons, requirementReasons, serviceReasons } from './untested.ts';
 import { isFaultless, neverObserved, unusedFaultKinds } from './warnings.ts';
 
@@ -163,7 +163,7 @@ const faults: Check = (scenario, tally) => {
   };
   if (hasFact(tally, 'missed', fault.kind)) {
     if (fault.kind === 'error-reply')
-      return [reason('no-request-hit', { servers: fault.nodes }, features)];
+      return [askedBy(reason('no-request-hit', { servers: fault.nodes }, features), fault.kind)];
     return [reason('fault-matched-no-node', { entry }, features)];
   }
   if (when === undefined) return [reason('fault-too-late', { entry, atMs: at / 1000 }, features)];
@@ -171,7 +171,8 @@ const faults: Check = (scenario, tally) => {
 };
 
 const faultKinds: Check = (scenario, tally) => {
-  const unused = isFaultless(tally) ? unusedFaultKinds(scenario, tally) : [];
+  if (!isFaultless(tally)) return [];
+  const unused = unusedFaultKinds(scenario, tally).map((one) => askedBy(one, 'faults'));
   const programs = namesIn(tally, 'early');
   // More runs do not help if the programs that faults could hit have exited.
   const hasCause = unused.length > 0 && programs.length > 0;

@@ -1,4 +1,5 @@
 /** What runs have tested, and the reasons and warnings for what they have not. */
+export { askedChecks } from './asked.ts';
 export { coveredBy, coveredText, exitRows, NO_REPLY_CHECKED, type Covered } from './covered.ts';
 export { runFeatures } from './features.ts';
 export { inconclusiveReasons, missingRules } from './inconclusive.ts';

@@ -10,6 +10,7 @@ import type { FaultAction, RunFact, Tally, World } from '../engine/index.ts';
 import { adversaryOf } from '../faults/index.ts';
 import { reason, type Reason } from '../reasons/index.ts';
 import type { Scenario } from '../scenario/index.ts';
+import { askedFor } from './asked.ts';
 import { featuresOf } from './features.ts';
 import { runsByCheck } from './outcomes.ts';
 
@@ -94,5 +95,11 @@ function truthfulNodes(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   const nodes = Object.entries(countsOf(tally, 'told-no-lie'))
     .filter(([, runs]) => runs === tally.runs || tally['told-lie'] === undefined)
     .map(([node]) => node);
-  return nodes.length === 0 ? [] : [reason('no-lie-told', { nodes }, featuresOf(scenario, tally))];
+  if (nodes.length === 0) return [];
+  // With `probability: 0`, an entry only marks a node whose lies are in the protocol's own code.
+  const onlyMarks = scenario.faults.some(
+    ({ byzantine, probability }) => byzantine !== undefined && probability === 0,
+  );
+  const asked = askedFor(scenario, onlyMarks ? [] : nodes);
+  return [reason('no-lie-told', { nodes, ...asked }, featuresOf(scenario, tally))];
 }

@@ -1,7 +1,7 @@
 /** What a run must show before a check counts as tested. */
 import { endingIn, isEventual, omitsDecisions, runFact } from '../engine/index.ts';
 import type { CheckNote, Invariant, Observation, RunFact, World } from '../engine/index.ts';
-import { needsWholePhase } from '../faults/index.ts';
+import { isMemberCheck, needsWholePhase } from '../faults/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 import { catalogue, invariants, RAFT_EARLY_WARNINGS } from '../load/registry/index.ts';
 import { isSometimesRule } from './goals.ts';
@@ -52,14 +52,14 @@ function lacks(invariant: string, cause: 'subject' | 'quiet-phase' | 'end'): Che
 }
 
 /** Many built-in invariants are about a feature or a field that a subject need not have. */
-function isBuiltIn(id: string): boolean {
+export function isBuiltIn(id: string): boolean {
   builtInIds ??= new Set([
     ...invariants().map(({ invariant }) => invariant.id),
     ...RAFT_EARLY_WARNINGS,
     'consensus/voting',
     'consensus/locks',
   ]);
-  return builtInIds.has(id) || id.startsWith('state-machine/');
+  return builtInIds.has(id) || isMemberCheck(id) || /^(?:state-machine|consensus)\//.test(id);
 }
 
 let builtInIds: ReadonlySet<string> | undefined;

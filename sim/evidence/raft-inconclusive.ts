@@ -20,7 +20,8 @@ export function raftReasons(
   const found = NEEDS.flatMap((what) => {
     const ids = lacks.filter(({ needs }) => needs === what).map(({ invariant }) => invariant);
     if (ids.length === 0) return [];
-    return [reason(`raft-no-${what}`, { invariants: ids }, featuresOf(scenario, tally))];
+    const data = { invariants: ids, ...(!isOptional && { asked: ids }) };
+    return [reason(`raft-no-${what}`, data, featuresOf(scenario, tally))];
   });
   // The shipped Raft has a liveness check of its own, which knows its timeouts.
   const isNamed = protocol !== 'raft' && invariants.includes('raft/liveness');

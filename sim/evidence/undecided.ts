@@ -1,8 +1,10 @@
 /** Tells each check that gave up or was cut short, from the first run in which it did. */
 import { handlersDoNotThrow, type AddedPhase, type Tally } from '../engine/index.ts';
 import { described, reason, type Reason } from '../reasons/index.ts';
+import type { Scenario } from '../scenario/index.ts';
 import { number } from '../support/io/index.ts';
 import { printable } from '../support/values/index.ts';
+import { askedIfMost } from './asked.ts';
 import { outcomesOfRuns, runsByCheck } from './outcomes.ts';
 
 const PHASES: Readonly<Record<AddedPhase, string>> = {
@@ -11,29 +13,37 @@ const PHASES: Readonly<Record<AddedPhase, string>> = {
   'long-run': 'the time that it adds to a run',
 };
 
-export function undecidedWarnings(tally: Readonly<Tally>): Reason[] {
-  return [...checkersThatGaveUp(tally), ...checksCutShort(tally), ...abandonedPhases(tally)];
+export function undecidedWarnings(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
+  return [
+    ...checkersThatGaveUp(scenario, tally),
+    ...checksCutShort(scenario, tally),
+    ...abandonedPhases(tally),
+  ];
 }
 
 /** Each check is told once, with its most frequent reason. */
-function checkersThatGaveUp(tally: Readonly<Tally>): Reason[] {
+function checkersThatGaveUp(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   const notes = outcomesOfRuns(tally, 'gave-up');
   return Object.entries(runsByCheck(tally, 'gave-up')).map(([invariant, runs]) => {
     const why = printable(notes.find((one) => one.invariant === invariant)?.cause ?? '');
     const message =
       `${invariant} could not decide ${number(runs)} of ${number(tally.runs ?? 0)} histories, so ` +
       `a violation in those would have passed: ${why}. It needs a short history in which each ` +
-      'value is written once; a delete writes null, and a retry may write again';
-    return described('checker-gave-up', message, { invariant, runs, why });
+      'value is written once; a delete writes null, and a retry may write again. ' +
+      `Change the workload, or write \`skip: [${invariant}]\``;
+    const asked = askedIfMost(scenario, tally, [invariant], runs);
+    return described('checker-gave-up', message, { invariant, runs, why, ...asked });
   });
 }
 
-function checksCutShort(tally: Readonly<Tally>): Reason[] {
+function checksCutShort(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   const byCheck = runsByCheck(tally, 'cut-short');
   const [runs] = Object.values(byCheck);
   // If every run has reached `max_events`, that is the reason of the whole test.
   if (runs === undefined || tally.cut === tally.runs) return [];
-  return [reason('check-cut-short', { runs, invariants: Object.keys(byCheck) })];
+  const invariants = Object.keys(byCheck);
+  const asked = askedIfMost(scenario, tally, invariants, runs);
+  return [reason('check-cut-short', { runs, invariants, ...asked })];
 }
 
 /** Each phase is told once, with its most frequent error. */

@@ -6,6 +6,7 @@ import { factsOf, hasOnlyOutages, networkAssumptions, type Scenario } from '../s
 import { catalogue, lacksOf } from '../load/registry/index.ts';
 import { unusedKeys, writeInline, type KindOfNodes, type UnusedKey } from '../scenario/index.ts';
 import { printable } from '../support/values/index.ts';
+import { askedFor, askedUnlessUnlucky } from './asked.ts';
 import { hitsIn } from './injected.ts';
 import { featuresOf } from './features.ts';
 import { unsoughtShows } from './shows.ts';
@@ -38,11 +39,18 @@ export function unusedSettings(scenario: Scenario, tally?: Readonly<Tally>): Rea
   else if (cluster.regions !== undefined && !usesRegions(scenario))
     found.push(reason('regions-unused', {}));
   // Next to a problem, the tolerance is a requirement. Elsewhere it only checks the cluster's size.
-  if (problem !== undefined && failures > 0 && lacks('nodes', 'liars'))
-    found.push(reason('tolerance-unused', { failures }, featuresOf(scenario, tally)));
+  if (problem !== undefined && failures > 0 && lacks('nodes', 'liars')) {
+    const asked = askedUnlessUnlucky(scenario, tally ?? {}, ['failure_tolerance']);
+    found.push(reason('tolerance-unused', { failures, ...asked }, featuresOf(scenario, tally)));
+  }
   if (probability > 0 && (cluster.nodes === 1 || lacks('partitions'))) {
     const features = { ...featuresOf(scenario, tally ?? {}), certainPartitions: probability === 1 };
-    found.push(reason('partitions-unused', { probability }, features));
+    const keys = ['partition_probability'];
+    const asked =
+      cluster.nodes === 1
+        ? askedFor(scenario, keys)
+        : askedUnlessUnlucky(scenario, tally ?? {}, keys);
+    found.push(reason('partitions-unused', { probability, ...asked }, features));
   }
   if (!['uniform', 'normal'].includes(shape) && spread !== networkAssumptions.parse({}).spread)
     found.push(reason('spread-unused', { shape }));

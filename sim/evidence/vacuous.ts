@@ -3,6 +3,7 @@ import type { Tally } from '../engine/index.ts';
 import { catalogue } from '../load/registry/index.ts';
 import { reason, type Reason } from '../reasons/index.ts';
 import { factsOf, promisesOf, type Scenario } from '../scenario/index.ts';
+import { askedChecks, askedDecision } from './asked.ts';
 import { featuresOf } from './features.ts';
 import { inEveryRun, runsByCheck, unjudgedRuns } from './outcomes.ts';
 
@@ -22,9 +23,16 @@ export function vacuousWarnings(scenario: Scenario, tally: Readonly<Tally>): Rea
     (id) => !told.includes(id) && !id.startsWith('history/'),
   );
   const features = { ...featuresOf(scenario, tally), ownCode: false };
-  const gap = (code: 'nothing-decided' | 'holds-vacuously', invariants: string[]): Reason[] =>
-    invariants.length === 0 ? [] : [reason(code, { invariants }, features)];
-  return [...gap('nothing-decided', withoutDecision), ...gap('holds-vacuously', others)];
+  const gaps: Reason[] = [];
+  if (withoutDecision.length > 0) {
+    const data = { invariants: withoutDecision, ...askedDecision(scenario, withoutDecision) };
+    gaps.push(reason('nothing-decided', data, features));
+  }
+  if (others.length > 0) {
+    const data = { invariants: others, ...askedChecks(scenario, others) };
+    gaps.push(reason('holds-vacuously', data, features));
+  }
+  return gaps;
 }
 
 /** The invariants for which the options provide no subject, unless the scenario names them. */

@@ -4,6 +4,7 @@ import { CHECK_CUT, ENDED_EARLY, IDLE_LAG, LATER_STALL, STALL_EXCUSED } from '..
 import type { Tally } from '../engine/index.ts';
 import { entriesOf, PROGRESS_AFTER_LIES, type FaultName } from '../faults/index.ts';
 import { faultModelOf, USUAL_FAULTS, type Scenario } from '../scenario/index.ts';
+import { askedChecks, askedDecision, askedFor, askedUnlessUnlucky, type Asked } from './asked.ts';
 import { fewDecisionsGaps } from './class-activity.ts';
 import { backlogWarnings } from './backlog.ts';
 import { blindCheckGaps } from './blind-checks.ts';
@@ -65,7 +66,7 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
     ...unlistedGaps(scenario, unlistedIn(tally)),
     ...namedGaps(scenario, tally),
     ...progressWarnings(tally),
-    ...undecidedWarnings(tally),
+    ...undecidedWarnings(scenario, tally),
     ...slipGaps(tally),
     ...connectionWarnings(scenario, tally),
     ...(runsWithoutSaved > 0 && runsWithoutSaved === tally.runs ? [reason('no-saved', {})] : []),
@@ -184,14 +185,22 @@ function historyGaps(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   const isTest = scenario.strict === true || !catalogue.protocols.has(scenario.protocol);
   if (!isTest) return [];
   const hasRead = tally['has-read'] || tally['has-read-after-fault'];
-  if (tally['has-history'] && !hasRead)
-    return [reason('history-no-read', {}, featuresOf(scenario, tally))];
+  const features = featuresOf(scenario, tally);
+  const asked = askedReads(scenario, features.generatedReads);
+  if (tally['has-history'] && !hasRead) return [reason('history-no-read', { ...asked }, features)];
   if (tally['no-read-of-write'] && !tally['has-read-of-write']) {
-    return [reason('history-writes-unread', {}, featuresOf(scenario, tally))];
+    return [reason('history-writes-unread', { ...asked }, features)];
   }
   if (!hasRead || tally['has-read-after-fault']) return [];
   const hasFaults = Object.keys(hitsIn(tally)).some((kind) => kind !== 'lie');
-  return hasFaults ? [reason('history-no-read-after-fault', {}, featuresOf(scenario, tally))] : [];
+  return hasFaults ? [reason('history-no-read-after-fault', {}, features)] : [];
+}
+
+/** A workload that only writes leaves the default check of its history without a subject. */
+function askedReads(scenario: Scenario, hasReads: boolean): Asked {
+  if (catalogue.protocols.has(scenario.protocol)) return {};
+  const isRequired = scenario.consistency_requirement !== undefined;
+  return askedFor(scenario, hasReads || isRequired ? ['workload'] : []);
 }
 
 function livenessUntested(
@@ -199,7 +208,8 @@ function livenessUntested(
   scenario: Scenario,
   tally: Readonly<Tally>,
 ): Reason {
-  const gap = reason('liveness-untested', { invariants }, featuresOf(scenario, tally));
+  const data = { invariants, ...askedChecks(scenario, invariants) };
+  const gap = reason('liveness-untested', data, featuresOf(scenario, tally));
   if (!tally.lied || !tally['class-decided']) return gap;
   if (invariants.includes(PROGRESS_AFTER_LIES)) return gap;
   const remedy = `with lies, only ${PROGRESS_AFTER_LIES} checks the progress of a class`;
@@ -209,14 +219,15 @@ function livenessUntested(
 function protocolGaps(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   const alwaysLacking = (what: 'quiet-phase' | 'subject' | 'end'): string[] =>
     inEveryRun(tally, runsByCheck(tally, 'lacks', what));
+  const about = (invariants: string[]) => ({ invariants, ...askedChecks(scenario, invariants) });
   const gaps = vacuousWarnings(scenario, tally);
   const withoutPhase = alwaysLacking('quiet-phase');
   if (withoutPhase.length > 0) gaps.push(livenessUntested(withoutPhase, scenario, tally));
   const unexercised = alwaysLacking('subject');
-  if (unexercised.length > 0) gaps.push(reason('never-exercised', { invariants: unexercised }));
+  if (unexercised.length > 0) gaps.push(reason('never-exercised', about(unexercised)));
   const unended = alwaysLacking('end').filter((id) => !withoutPhase.includes(id));
   if (unended.length > 0 && tally.searched !== undefined) {
-    gaps.push(reason('end-unreached', { invariants: unended }));
+    gaps.push(reason('end-unreached', about(unended)));
   }
   // Raft's own reasons say more.
   const ofRaft = [
@@ -224,7 +235,10 @@ function protocolGaps(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
     ...raftReasons(scenario, tally, { isOptional: true }),
   ];
   if (tally['no-decision'] && !tally['has-decision'] && ofRaft.length === 0) {
-    gaps.push(reason('nothing-decided', {}, { ...featuresOf(scenario, tally), ownCode: true }));
+    const asked = askedDecision(scenario, []);
+    gaps.push(
+      reason('nothing-decided', { ...asked }, { ...featuresOf(scenario, tally), ownCode: true }),
+    );
   }
   return [...gaps, ...fewDecisionsGaps(scenario, tally)];
 }
@@ -253,8 +267,9 @@ export function unusedFaultKinds(scenario: Scenario, tally: Readonly<Tally>): Re
   });
   const { 'error-reply': servers, ...others } = Object.fromEntries(absent);
   const kinds = Object.keys(others);
+  const asked = askedUnlessUnlucky(scenario, tally, kinds);
   return [
-    ...(kinds.length === 0 ? [] : [reason('fault-kinds-unused', { runs, kinds })]),
+    ...(kinds.length === 0 ? [] : [reason('fault-kinds-unused', { runs, kinds, ...asked })]),
     ...(servers === undefined
       ? []
       : [reason('no-request-hit', { servers }, featuresOf(scenario, tally))]),

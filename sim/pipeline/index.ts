@@ -8,6 +8,7 @@ export { boundsText } from './explain/bounds-text.ts';
 export { assertListed } from './verdict/listed.ts';
 export type { ExhaustTarget } from './find/exhaust.ts';
 export { failureOf, needsTime, shrinkRequestOf, type Failure } from './failure.ts';
+export { extraRuns } from './find/extra-runs.ts';
 export { withFaultModel } from './find/fault-model.ts';
 export { find, improve } from './find/find.ts';
 export { openTrace } from './open-trace.ts';
@@ -60,6 +61,8 @@ export {
   type LimitedRun,
 } from './find/limited-runs.ts';
 export {
+  joinedVerdict,
+  remarksOf,
   runVerdict,
   searchVerdict,
   stopVerdict,

@@ -68,9 +68,9 @@ export function preventsPass({ code, data }: Reason, isStrict = false): boolean 
   return isStrict && grade !== 'note';
 }
 
-/** Whether a strict test is inconclusive with this warning. */
-export function isGap({ code }: Pick<Reason, 'code'>): boolean {
-  return rowOf(code).grade !== 'note';
+/** The same reason, about something that the user has written. See the grade `if-asked`. */
+export function askedBy(given: Reason, ...asked: readonly string[]): Reason {
+  return { ...given, data: { ...given.data, asked } };
 }
 
 export function messagesOf(reasons: readonly Reason[]): string[] {

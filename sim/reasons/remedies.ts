@@ -42,4 +42,7 @@ export const FEWER_CLIENTS = {
   without: ['exhaustiveSearch'],
 } as const satisfies Conditional;
 
+/** For checks that have nothing to do in a test that is as its author wants it. */
+export const SKIP = 'write `skip: [{invariants}]`';
+
 export const STANDSTILL = 'write `expect: standstill` if this is intended';

@@ -48,6 +48,8 @@ export type Grade =
 
 interface Traits {
   readonly grade: Grade;
+  /** Other runs may have what these lack, so a search first makes extra runs. */
+  readonly mayBeBadLuck?: true;
   /** The programs may not work even without faults, so Schism saves what they have printed. */
   readonly needsLog?: true;
   /** Its remedy is a longer duration, although the next run of a search may not need that. */

@@ -4,6 +4,7 @@ export { forever, SearchContext, SHARED_SEED } from './search-strategy.ts';
 export type { SearchStrategy, MakeWorld, Played, Runs, RunTimeline } from './search-strategy.ts';
 export { needsMoreThanSeed } from './allotment.ts';
 export { Allotment, FIXED_RUNS, SCOUT_EVERY, strategiesOfSeed, strategyOf } from './allotment.ts';
+export { furtherRuns, runsWithFault, runsWithProgressCheck, wholeRuns, type Aim } from './aims.ts';
 export { attack } from './attack/index.ts';
 export { isLeaderless, ScopedBounds } from './bounds.ts';
 export { Rng, entryAt } from './rng.ts';

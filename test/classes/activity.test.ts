@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { withObservation, type DecisionsSoFar } from '../../sim/engine/nodes/decisions-so-far.ts';
 import { fewDecisionsGaps } from '../../sim/evidence/class-activity.ts';
 import { slowPackageWarnings } from '../../sim/evidence/slow-packages.ts';
-import { isGap } from '../../sim/reasons/index.ts';
+import { preventsPass } from '../../sim/reasons/index.ts';
 import { scenarioSchema } from '../../sim/scenario/index.ts';
 
 const BYZANTINE = 3;
@@ -31,7 +31,7 @@ test('few decisions after a change of leader are a gap', () => {
   const leaderless = { searched: 200, 'class-decided': 200 };
   const tally = { ...leaderless, 'class-led': 200, 'class-decided-after-change': 1 };
   const gaps = fewDecisionsGaps(scenario, tally);
-  expect(gaps.map(isGap)).toEqual([true]);
+  expect(gaps.map((gap) => preventsPass(gap, true))).toEqual([true]);
   expect(fewDecisionsGaps(scenario, { ...tally, 'class-decided-after-change': 20 })).toEqual([]);
   expect(fewDecisionsGaps(scenario, { ...tally, lied: 150 })).toEqual([]);
   expect(fewDecisionsGaps(scenario, leaderless)).toEqual([]);
@@ -46,6 +46,6 @@ test('the advice on packages keeps the shared ones, omits small ones, and is no 
   };
   const [advice] = slowPackageWarnings(tally);
   expect(advice?.message).toContain('export const sharedPackages = ["zod","lodash"]');
-  expect(advice && isGap(advice)).toBe(false);
+  expect(advice && preventsPass(advice, true)).toBe(false);
   expect(slowPackageWarnings({ ...tally, 'class-events': 100_000 })).toEqual([]);
 });

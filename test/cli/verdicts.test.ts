@@ -158,6 +158,6 @@ test('a run does not pass on an invariant that it never exercised', async () => 
     .replace('duration: 5s\n', '')
     .replace(/^workload.*\n/m, '');
   const { code, out } = await cli([file('never.yaml', text), '--no-trace', '--quiet']);
-  expect(out).toContain('the run ended before raft/liveness was tested');
+  expect(out).toContain('no run gave raft/liveness enough time without faults');
   expect(code).toBe(3);
 });

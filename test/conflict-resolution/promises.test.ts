@@ -71,7 +71,8 @@ test('an invariant of another type is untested, but no gap unless it is named', 
   const plain = await of(scenario);
   expect(plain.untested).toContain(invariants[0]);
   expect(plain.warnings).not.toContain('holds-vacuously');
-  expect((await of({ ...scenario, invariants })).warnings).toContain('holds-vacuously');
+  expect(plain.code).toBe(0);
+  expect((await of({ ...scenario, invariants })).code).toBe(3);
 });
 
 test("a scenario's own requests to two replicas are no causal session", async () => {

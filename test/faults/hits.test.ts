@@ -10,15 +10,11 @@ const folder = temporaryFolder();
 const ADDRESS = { at: '500ms', 'new-address': 'n1' };
 
 test.each([
-  ['a timeline', (strict: boolean) => run({ ...RAFT, strict, faults: [ADDRESS] })],
-  ['a model', (strict: boolean) => search(4, { ...RAFT, strict, faults: ['dns', 'crash'] })],
-])('under %s, a kind that hits nothing is a gap', async (_, exampleOf) => {
-  const codesUnder = async (strict: boolean) => {
-    const { reasons } = await verdictOf(exampleOf(strict), folder);
-    return reasons.map(({ code }) => code);
-  };
-  expect(await codesUnder(false)).not.toContain('fault-hit-nothing');
-  expect(await codesUnder(true)).toContain('fault-hit-nothing');
+  ['a timeline', run({ ...RAFT, faults: [ADDRESS] })],
+  ['a model', search(4, { ...RAFT, faults: ['dns', 'crash'] })],
+])('under %s, a kind that hits nothing is inconclusive', async (_, example) => {
+  const { reasons } = await verdictOf(example, folder);
+  expect(reasons.map(({ code }) => code)).toContain('fault-hit-nothing');
 });
 
 function storyOf(fault: object, atMs: number): string | null {

@@ -52,9 +52,12 @@ function assertVerdict(verdict: Verdict, facts: Facts): void {
   const noted = [...facts.warnings];
   if (runs === 'with remarks') noted.push(...remarks);
   if (runs === 'with a gap' && hasFinished) noted.push('malformed-reply');
-  const warnings = noted.filter((code) => !facts.isStrict || remarks.includes(code));
-  const gaps = noted.filter((code) => !warnings.includes(code));
-  const reasons = [...facts.reasons, ...untested(facts), ...gaps];
+  const advice = noted.filter((code) => !facts.isStrict || remarks.includes(code));
+  const gaps = noted.filter((code) => !advice.includes(code));
+  const against = [...facts.reasons, ...untested(facts), ...gaps];
+  // Beside an unexpected violation, all of it is advice.
+  const reasons = violations.includes(false) ? [] : against;
+  const warnings = violations.includes(false) ? [...advice, ...against] : advice;
 
   let outcome: Verdict['outcome'] = 'passed';
   if (reasons.length > 0) outcome = 'inconclusive';
@@ -116,8 +119,7 @@ test('every combination of evidence has the verdict that the rules give', () => 
         trace: null,
         needs: [],
       })),
-      reasons: reasonsOf(facts.reasons),
-      warnings: reasonsOf(facts.warnings),
+      reasons: reasonsOf([...facts.warnings, ...facts.reasons]),
     });
     assertVerdict(verdict, facts);
     return verdict.outcome;
@@ -139,12 +141,12 @@ property('a search hands on all its evidence', { runs: 400, reaches: outcomes },
   totals.undecided = reasonsOf(sometimes('history-undecided'));
   totals.warnings = reasonsOf(sometimes('history-no-read'));
   const isInterrupted = trial.oneIn(5);
+  const [untestedCodes, thinCodes] = [sometimes('storm'), sometimes('report-unread')];
   const searched = {
     totals,
     saved: failures[0] ?? null,
     others: failures.slice(1),
-    reasons: reasonsOf(sometimes('storm')),
-    warnings: reasonsOf(sometimes('report-unread')),
+    reasons: reasonsOf([...untestedCodes, ...thinCodes]),
     cut: trial.oneIn(2) ? described('search-cut', 'the time is over') : null,
     limit: trial.pick([
       null,
@@ -156,10 +158,10 @@ property('a search hands on all its evidence', { runs: 400, reaches: outcomes },
     ...(isInterrupted && { isInterrupted }),
   };
 
-  const reasons = [...totals.undecided, ...searched.reasons].map(({ code }) => code);
-  const warnings = [...totals.warnings, ...searched.warnings].map(({ code }) => code);
+  const reasons = [...totals.undecided.map(({ code }) => code), ...untestedCodes];
+  const warnings = [...totals.warnings.map(({ code }) => code), ...thinCodes];
   if (searched.cut !== null && !isInterrupted) {
-    const needsAllRuns = isStrict || searched.requireAllRuns;
+    const needsAllRuns = searched.requireAllRuns;
     const isUsersLimit = searched.limit !== null && searched.limit.kind !== 'timeout';
     (needsAllRuns ? reasons : warnings).push('search-cut');
     if (!needsAllRuns && isUsersLimit && totals.runs === 1) reasons.push('one-run');

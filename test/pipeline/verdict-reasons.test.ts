@@ -96,9 +96,11 @@ const reasons: Group[] = [
     [{ 'fault crash': 1 }, {}],
   ]],
   [{ allowed_faults: ['crash'] }, [
-    [{ runs: 20, searched: 20 }, { 'fault-kinds-unused': { runs: 20, kinds: ['crash'] } }],
+    [{ runs: 20, searched: 20 }, {
+      'fault-kinds-unused': { runs: 20, kinds: ['crash'], asked: ['faults'] },
+    }],
     [{ runs: 20, searched: 20, 'early web': 20 }, {
-      'fault-kinds-unused': { runs: 20, kinds: ['crash'] },
+      'fault-kinds-unused': { runs: 20, kinds: ['crash'], asked: ['faults'] },
       'exited-before-faults': { programs: ['web'] },
     }],
     [{ runs: 19, searched: 19 }, {}],
@@ -177,7 +179,7 @@ const warnings: Group[] = [
     [{ 'beyond-bounds a': 1 }, { 'violated-beyond-bounds': { invariants: ['a'] } }],
     [{ 'no-quiet-phase a': 2 }, { 'liveness-untested': { invariants: ['a'] } }],
     [{ 'not-exercised a': 2 }, { 'never-exercised': { invariants: ['a'] } }],
-    [{ 'no-decision': 1 }, { 'nothing-decided': {} }],
+    [{ 'no-decision': 1 }, { 'nothing-decided': { asked: ['protocol'] } }],
     [{ 'no-decision': 1, 'has-decision': 1 }, {}],
     [{ 'no-decision': 1, [leaderless]: 2 }, { 'raft-no-leader': { invariants: ['a'] } }],
   ]],

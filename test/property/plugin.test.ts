@@ -1,13 +1,29 @@
 /** The plugin judges exactly the runs of its own call of `fc.assert`. */
 import * as fc from 'fast-check';
-import { plugin, reportingTo, schedules, subject, type Schedule } from 'schism/property';
+import {
+  plugin,
+  reporter,
+  reportingTo,
+  scenarios,
+  schedules,
+  subject,
+  type Schedule,
+} from 'schism/property';
 import { expect, test } from 'vitest';
 import { drawnRunSeeds, drawRunSeed } from '../../sim/pipeline/find/run-seeds.ts';
 import { Drafted } from '../../sim/frontends/property/drafted.ts';
+import { called } from '../pipeline/table/results.ts';
 import { slow } from '../helpers/slow.ts';
 
 const raft = subject({ protocol: 'raft', cluster_config: { nodes: 3 } });
-const idle = () => schedules(raft, { strategy: 'random-walk', scope: { horizon: 1 } });
+/** No run has the time for an election, not even an extra one. */
+const brief = subject({
+  protocol: 'raft',
+  cluster_config: { nodes: 3 },
+  duration: '1ms',
+  skip: ['raft/liveness'],
+});
+const idle = () => schedules(brief, { strategy: 'random-walk', scope: { horizon: 1 } });
 const holding = (runs: fc.Arbitrary<Schedule>) => fc.property(runs, (run) => run.holds());
 const strict = plugin({ strict: true });
 const options = { seed: 1, numRuns: 30, plugins: [strict] };
@@ -32,23 +48,45 @@ test('runs that the predicate generates count', () => {
   expect(() => fc.assert(property, options)).toThrow(/^inconclusive/);
 });
 
-test.each([{ plugins: [plugin(), strict] }, { plugins: [strict, plugin()] }])(
-  'a lenient plugin hides no evidence from a strict judge (%#)',
-  (judges) => {
-    expect(() => fc.assert(holding(idle()), { ...options, ...judges })).toThrow(/^inconclusive/);
-  },
-);
+test('it is judged without the plugin, and without `strict`', () => {
+  expect(() => fc.assert(holding(idle()), { seed: 1, numRuns: 3 })).toThrow(/^inconclusive/);
+});
 
-test('a reporter beside the plugin gets the evidence of the plugin', () => {
-  const named = subject({
-    protocol: 'raft',
-    cluster_config: { nodes: 3 },
-    invariants: ['raft/liveness'],
-  });
-  const judges = { plugins: [plugin()], reporter: reportingTo('out', { strict: true }) };
-  // A random walk would end with a liveness check.
-  const runs = schedules(named, { strategy: 'pct', scope: { horizon: 1 } });
-  expect(() => fc.assert(holding(runs), { ...options, ...judges })).toThrow(/^inconclusive/);
+/** That the predicate runs no scenario is only thin evidence. */
+const thin = () => fc.property(scenarios({ base: { protocol: 'raft' } }), () => true);
+
+test.each([
+  { plugins: [plugin(), strict] },
+  { plugins: [strict, plugin()] },
+  { reporter: reportingTo('out', { strict: true }) },
+])('the options of every judge count (%#)', async (judges) => {
+  const lenient = { seed: 1, numRuns: 2 };
+  expect((await called(() => fc.assert(thin(), lenient))).outcome).toBe('passed');
+  expect(() => fc.assert(thin(), { ...lenient, ...judges })).toThrow(/^inconclusive/);
+});
+
+test.each([{}, { plugins: [strict] }])('fc.check returns its details (%#)', (judges) => {
+  const few = { seed: 1, numRuns: 2, ...judges };
+  const untested = fc.check(holding(idle()), few);
+  expect(untested.failed).toBe(false);
+  expect(() => reporter(untested)).toThrow(/^inconclusive/);
+  const refuted = fc.property(idle(), () => false);
+  expect(fc.check(refuted, { ...few, endOnFailure: true }).failed).toBe(true);
+});
+
+test('a property whose values are all examples is judged by those', () => {
+  const examples = fc.sample(fc.tuple(idle()), { seed: 1, numRuns: 2 });
+  expect(() => fc.assert(holding(idle()), { numRuns: 2, examples })).toThrow(/^inconclusive/);
+});
+
+test('a property without runs keeps its own reporter, and prints nothing', async () => {
+  const reported: boolean[] = [];
+  const own = {
+    asyncReporter: async ({ failed }: fc.RunDetails<any>) => void reported.push(failed),
+  };
+  const property = fc.asyncProperty(fc.nat(), async (number) => number < 5);
+  expect(await called(() => fc.assert(property, own))).toEqual({ outcome: 'passed', text: '' });
+  expect(reported).toEqual([true]);
 });
 
 test('a property without runs keeps the report of fast-check', () => {

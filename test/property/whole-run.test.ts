@@ -105,14 +105,12 @@ describe('holds(id)', () => {
     expect(run).not.toViolate(SAFETY);
   });
 
-  test('warns once of an invariant that is not checked, or throws if strict', () => {
+  test('is inconclusive for an invariant that is not checked, and fc.check warns once', () => {
     const options = { seed: 1, numRuns: 3, endOnFailure: true };
-    const skipping = (strict: boolean) =>
-      holding(schedules(raftWith({}), { skip: [SAFETY], strict }), SAFETY);
-    fc.assert(skipping(false), options);
+    const skipping = () => holding(schedules(raftWith({}), { skip: [SAFETY] }), SAFETY);
+    expect(fc.check(skipping(), options).failed).toBe(false);
     expect(warn.mock.calls).toEqual([[expect.stringContaining('remove it from skip')]]);
-    expect(fc.check(skipping(true), options).failed).toBe(true);
-    expect(() => fc.assert(skipping(true), { ...options, reporter })).toThrow(/^inconclusive/);
+    expect(() => fc.assert(skipping(), options)).toThrow(/^inconclusive.*remove it from skip/);
   });
 });
 
@@ -125,9 +123,8 @@ describe('the reporter', () => {
   const strictly = { ...options, reporter: reportingTo(folder, { strict: true }) };
   const GAP = /no operation was confirmed/;
 
-  slow('warns of the reasons of a search, and throws them if strict', () => {
-    fc.assert(holding(schedules(idle)), options);
-    expect(warnings()).toMatch(GAP);
+  slow('throws the reasons of a search', () => {
+    expect(() => fc.assert(holding(schedules(idle)), options)).toThrow(GAP);
     expect(() => fc.assert(holding(schedules(idle)), strictly)).toThrow(GAP);
     expect(() => fc.assert(holding(schedules(idle, { strict: true })), options)).toThrow(GAP);
     const module = moduleWith(idleRules);
@@ -136,7 +133,7 @@ describe('the reporter', () => {
   });
 
   slow('judges only the runs of its own property', async () => {
-    fc.assert(holding(schedules(idle)), { seed: 1, numRuns: 20 });
+    fc.check(holding(schedules(idle)), { seed: 1, numRuns: 20 });
     fc.assert(holding(schedules(right)), strictly);
     fc.assert(holding(schedules(right)), { seed: 1, numRuns: 20 });
     const chained = fc.nat().chain(() => schedules(idle));
@@ -151,10 +148,18 @@ describe('the reporter', () => {
     expect(outcomes).toEqual(['rejected', 'fulfilled', 'rejected', 'fulfilled']);
   });
 
-  test('names an invariant that the property asks for and no run exercised', () => {
-    const runs = schedules(raftWith({}), { strategy: 'random-walk', scope: { horizon: 2 } });
-    fc.assert(holding(runs, 'raft/liveness'), options);
-    expect(warnings()).toContain('raft/liveness');
+  test('names an invariant that the property asks for and no run can exercise', () => {
+    const live = (more: object) => {
+      const runs = schedules(raftWith({}, more), {
+        strategy: 'random-walk',
+        scope: { horizon: 2 },
+      });
+      return () => fc.assert(holding(runs, 'raft/liveness'), options);
+    };
+    expect(live({})).not.toThrow();
+    expect(live({ duration: '1s', faults: [{ at: '500ms', crash: ['n1', 'n2'] }] })).toThrow(
+      /^inconclusive.*raft\/liveness, which the property asks for/,
+    );
   });
 });
 

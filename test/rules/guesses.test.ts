@@ -101,13 +101,9 @@ test.each([
     'const seen = new WeakSet();',
   ],
   ['rule-node-unknown', 'always', "(n) => !n.some((a) => a.id === 'S1' && a.leads)", ''],
-])('%s is a gap: %s %s', async (doubt, kind, rule, before) => {
+])('%s is inconclusive: %s %s', async (doubt, kind, rule, before) => {
   const keys = { ...RAFT, ...project.rule(kind, rule, before) };
-  expect(await project.ask({ ...keys, strict: true })).toMatchObject({
-    code: 3,
-    doubts: [doubt],
-  });
-  expect(await project.ask(keys)).toMatchObject({ code: 0 });
+  expect(await project.ask(keys)).toMatchObject({ code: 3, doubts: [doubt] });
 });
 
 slow('the helpers and variables of TypeScript are read', async () => {

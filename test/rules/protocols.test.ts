@@ -33,22 +33,21 @@ test.each([
   else expect([doubts.length > 0, said]).toEqual([true, expect.stringMatching(doubt)]);
 });
 
-test('a doubt is a gap', async () => {
+test('a doubt makes the test inconclusive', async () => {
   const keys = { ...RAFT, skip: ['raft/liveness'], ...some('always', '!node.isLeader') };
-  expect((await project.ask(keys)).code).toBe(0);
-  expect((await project.ask({ ...keys, strict: true })).code).toBe(3);
+  expect((await project.ask(keys)).code).toBe(3);
 });
 
 test('a run does not say that a rule in doubt holds', async () => {
   const file = project.scenario({ ...RAFT, ...some('always', '!node.isLeader') });
   const { out } = await cli(['run', file, '--no-trace']);
-  expect(out).toMatch(/in doubt +always\/rule[^]*1 is in doubt/);
+  expect(out).toMatch(/in doubt +always\/rule[^]*inconclusive: always\/rule reads isLeader/);
 });
 
 slow.each(['run', 'search'])('many runs of `%s` tick no rule in doubt', async (command) => {
   const file = project.scenario({ ...RAFT, ...some('always', '!node.isLeader') });
   const { out } = await cli([command, file, '--runs', '4', '--out', `${project.folder}/out/`]);
-  expect(out).toContain('○ passed: a rule is in doubt; otherwise no');
+  expect(out).toContain('○ inconclusive: always/rule reads isLeader');
 });
 
 slow('a strict property names a missing field', async () => {

@@ -59,9 +59,9 @@ describe('a plain file', () => {
     expect(scenario.duration).toBeGreaterThan(7_500_000 + 40 * 500_000);
   });
 
-  test('still passes if it is too short to serve them', async () => {
+  test('is inconclusive if it is too short to serve them', async () => {
     const { code, data } = await run({ ...RAFT, duration: '10ms' });
-    expect(code).toBe(0);
+    expect(code).toBe(3);
     expect(data).toHaveProperty('default-clients-unserved');
   });
 
@@ -99,9 +99,9 @@ describe('a plain file', () => {
 describe('a run that decides nothing', () => {
   test('names the invariants without evidence, and the node that told no lie', async () => {
     const { code, data } = await run({ ...PBFT, ...NO_CLIENTS });
-    expect(code).toBe(0);
+    expect(code).toBe(3);
     expect(data['nothing-decided']?.['invariants']).toContain('pbft/agreement');
-    expect(data['no-lie-told']).toEqual({ nodes: ['n3'] });
+    expect(data['no-lie-told']).toMatchObject({ nodes: ['n3'] });
   });
 
   test('does not doubt the invariants of an election', async () => {
@@ -111,10 +111,12 @@ describe('a run that decides nothing', () => {
     expect(ids).not.toContain('multi-paxos/one-leader-a-ballot');
   });
 
-  test('is a gap', async () => {
+  test('is inconclusive, unless a schedule says what is to happen', async () => {
     const idle = { ...RAFT, ...NO_CLIENTS, protocol: 'two-phase-commit' };
-    expect((await run(idle)).code).toBe(0);
-    expect((await run({ ...idle, strict: true })).code).toBe(3);
+    expect((await run(idle)).code).toBe(3);
+    const election = { ...RAFT, schedule: ['run until leader elected'], after_schedule: 'stop' };
+    expect(await run(election)).toMatchObject({ code: 0, data: { 'nothing-decided': {} } });
+    expect((await run({ ...election, strict: true })).code).toBe(3);
   });
 
   test('is not one whose nodes have lost their decisions in a crash', async () => {

@@ -38,7 +38,7 @@ test('the posts of an author who is down still pay for their messages', async ()
 test('delivery is judged only where no message is lost', async () => {
   const invariants = ['broadcast/delivers-all'];
   const lossy = await of(2, { invariants, schedule: ['partition n1 | n2', ...POSTS] });
-  expect(lossy.code).toBe(0);
+  expect(lossy.code).toBe(3);
   expect(lossy.untested).toContain('broadcast/delivers-all');
   const reliable = await of(2, { invariants, schedule: POSTS });
   expect(reliable.untested).not.toContain('broadcast/delivers-all');

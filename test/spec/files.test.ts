@@ -135,9 +135,9 @@ test('a requirement that cannot be checked never passes', () => {
     duration: '1s',
   } as const;
   expect(judge({ ...input, schedule: ['run 10ms'] }).reasons).toEqual(['requirement-no-clients']);
-  expect(judge({ ...input, protocol: 'broadcast' }).reasons).toEqual(['requirement-no-clients']);
+  expect(judge({ ...input, protocol: 'broadcast' }).reasons).toContain('requirement-no-clients');
   const counting = judge({ ...input, workload: { operations: 'counter' } });
-  expect(counting.reasons).toEqual(['requirement-undecided']);
+  expect(counting.reasons).toEqual(['requirement-undecided', 'checker-gave-up']);
 });
 
 test('a stored text gets no clients and keeps its duration', async () => {

@@ -112,7 +112,7 @@ test('only a clock that has drifted is normal again', async () => {
 });
 
 test('an invariant that had nothing to check gets no tick', async () => {
-  const idle = { protocol: 'pbft', cluster_config: { nodes: 4 }, workload: { clients: 0 } };
+  const idle = { protocol: 'pbft', cluster_config: { nodes: 4 }, schedule: ['run 1s'] };
   for (const out of [await run(idle), await run(idle, '-v')]) {
     expect(out).toMatch(/untested +pbft\/agreement +had nothing to check/);
     expect(out).not.toMatch(/all \d+ invariants hold/);

@@ -16,7 +16,7 @@ import type {
 } from '../../../invariants/history/index.ts';
 import { otherNames, promises } from '../../history/formats/index.ts';
 import { toJson, withEmptyReads } from '../../history/index.ts';
-import { reason, type Reason } from '../../reasons/index.ts';
+import { preventsPass, reason, type Reason } from '../../reasons/index.ts';
 import { during } from '../../support/io/index.ts';
 import { initialOf } from './initial.ts';
 import { hasUnwrittenZero, INITIAL_HINT } from './initial-hint.ts';
@@ -118,7 +118,7 @@ function checkOne({ file, read }: NamedHistory, flags: CheckFlags): Checked {
     const ifEmpty = withEmptyReads(read.history, object);
     const asked = { ...request, counterexample: false, mayContinue: within(seconds) };
     if (ifEmpty !== null && checkWith(asked, { ...read, history: ifEmpty }).verdict === 'invalid')
-      return undecided(checked, reason('history-read-without-value', {}));
+      return withGap(checked, reason('history-read-without-value', {}), flags);
     if (writeEvidence(read.history, initial) === 'unread') {
       return withGap(
         checked,
@@ -144,10 +144,7 @@ function hasLostRegister(
 }
 
 function withGap(checked: Checked, gap: Reason, { strict }: CheckFlags): Checked {
-  return strict ? undecided(checked, gap) : { ...checked, warnings: [gap] };
-}
-
-function undecided(checked: Checked, gap: Reason): Checked {
+  if (!preventsPass(gap, strict)) return { ...checked, warnings: [gap] };
   return { ...checked, result: { ...checked.result, verdict: 'unknown', exhausted: gap.message } };
 }
 

@@ -158,7 +158,7 @@ function saveWarnings(report: RunReport, flags: RunFlags, style: Session): RunRe
 function outOfTime(report: RunReport): RunReport {
   const message = 'the time limit ended the run before its duration; raise --time';
   const verdict = verdictOf({
-    reasons: [described('search-cut', message, { runs: 0, wanted: 1 })],
+    reasons: [described('search-cut', message, { runs: 0, wanted: 1, asked: ['duration'] })],
   });
   return { ...report, verdict, outcome: verdict.outcome };
 }

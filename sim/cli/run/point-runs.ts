@@ -33,7 +33,7 @@ import type {
   Verdict,
   ViolationSummary,
 } from '../../pipeline/index.ts';
-import { described } from '../../reasons/index.ts';
+import { askedBy, described } from '../../reasons/index.ts';
 import { storyFor } from '../../report/index.ts';
 import { count, some } from '../../report/story/index.ts';
 import { nodeKindOf, setting, type Expectation } from '../../scenario/index.ts';
@@ -192,8 +192,7 @@ export class PointRuns {
       ? firstLimit(this.limited, done)
       : null;
     if (limit !== null) this.throwWithLog(limit.error, seedAfter(first, limit.run));
-    const reasons = [...(regressions?.undecided ?? [])];
-    const warnings = [...(regressions?.warnings ?? [])];
+    const reasons = [...(regressions?.undecided ?? []), ...(regressions?.warnings ?? [])];
     if (cutShort.length > 0) {
       const seeds = some(cutShort.map((seed) => `seed ${seed}`));
       const early = `${count(cutShort.length, 'run')} ended without a verdict: ${seeds}`;
@@ -202,8 +201,8 @@ export class PointRuns {
     }
     if (done < runs && !isInterrupted && !this.hasGivenUp) {
       const message = `there was time for only ${done} of ${count(runs, 'run')}; raise --time`;
-      const gaps = options.requireAllRuns === true || open.scenario.strict ? reasons : warnings;
-      gaps.push(described('search-cut', message, { runs: done, wanted: runs }));
+      const cut = described('search-cut', message, { runs: done, wanted: runs });
+      reasons.push(options.requireAllRuns === true ? askedBy(cut, 'requireAllRuns') : cut);
     }
     return verdictOf({
       runs: { scenario: open.scenario, tally },
@@ -211,7 +210,6 @@ export class PointRuns {
       expectsViolation: wantsViolation(expectation),
       failures,
       reasons,
-      warnings,
       isInterrupted,
     });
   }

@@ -7,6 +7,7 @@ import {
   expectsViolation,
   recordFailure,
   Regressions,
+  remarksOf,
   verdictOf,
   violatedBy,
   type Failure,
@@ -52,9 +53,8 @@ export async function askFirst(
     // A scenario cannot express every order of events, so the run may have missed the failure.
     const missed = own.failures.length === 0 ? failure : undefined;
     const failures = missed ? [violatedBy(missed.violation, prepared.expectation)] : own.failures;
-    const reasons = [...regressions.undecided, ...own.reasons];
-    const warnings = [...regressions.warnings, ...(own.warnings ?? [])];
-    const verdict = verdictOf({ failures, reasons, warnings, strict: plan.open.scenario.strict });
+    const reasons = [...regressions.undecided, ...regressions.warnings, ...remarksOf(own)];
+    const verdict = verdictOf({ failures, reasons, strict: plan.open.scenario.strict });
     const isUnusable = report.outcome === 'unusable' && failure === undefined;
     return { ...report, verdict, outcome: isUnusable ? 'unusable' : verdict.outcome };
   };

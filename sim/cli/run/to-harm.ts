@@ -11,6 +11,7 @@ import {
   followRun,
   withWrongStep,
   playToVerdict,
+  remarksOf,
   retesting,
   verdictOf,
   type RepeatCause,
@@ -53,10 +54,9 @@ export async function runToHarm(
 }
 
 function withDoubt(report: RunReport, doubt: string): RunReport {
-  const { failures, reasons, warnings = [] } = report.verdict;
-  const all = [...warnings, reason('unconfirmed', { doubt })];
-  const { strict } = report.plan.open.scenario;
-  const verdict = verdictOf({ failures, reasons, warnings: all, strict });
+  const { failures } = report.verdict;
+  const reasons = [...remarksOf(report.verdict), reason('unconfirmed', { doubt })];
+  const verdict = verdictOf({ failures, reasons, strict: report.plan.open.scenario.strict });
   return { ...report, verdict, outcome: verdict.outcome };
 }
 

@@ -10,15 +10,17 @@ import {
   unlistedGaps,
   unusedKeyWarnings,
 } from '../../evidence/index.ts';
-import { withKinds } from '../../evidence/index.ts';
+import { askedChecks, withKinds } from '../../evidence/index.ts';
 import { namesIn } from '../../engine/index.ts';
-import { isGap, reason, type Reason } from '../../reasons/index.ts';
+import { askedBy, described, reason, type Reason } from '../../reasons/index.ts';
 import { doubtsIn } from '../../rules/index.ts';
+import { hasOnlyOutages } from '../../scenario/index.ts';
+import { quoted } from '../../support/io/index.ts';
 import { count } from '../../report/story/index.ts';
 import { type ExitCode, Interruption, LiveLine, number, RunError } from '../terminal/index.ts';
 import { UsageError, VERDICT_CODES, type Session } from '../terminal/index.ts';
 import { withJunit, writeVerdict } from '../testing/index.ts';
-import { planModelCheck } from './exhaust-plan.ts';
+import { planModelCheck, type ExhaustPlan } from './exhaust-plan.ts';
 import { printModelCheck, type ExhaustResult } from './exhaust-report.ts';
 import type { SearchFlags } from './flags.ts';
 import { printSearchHead } from './report.ts';
@@ -85,15 +87,12 @@ function modelCheckVerdict(result: ExhaustResult, isInterrupted: boolean): Verdi
   const { plan, violated, exploration, saved } = result;
   const { scenario } = plan.subject;
   const doubts = doubtsOf(result);
-  // Beside these and `ofChecks`, no warning of an exhaustive search is a gap.
-  const gaps = scenario.strict ? doubts.filter(isGap) : [];
-  const ofRules = doubts.filter((one) => !gaps.includes(one));
   if (violated !== null) {
     const { expectation } = plan.subject.prepare(plan.seed);
     return verdictOf({
       failures: [saved ? violatedIn(saved) : violatedBy(violated, expectation)],
-      reasons: gaps,
-      warnings: [...initialWarnings(scenario, [violated.invariant]), ...ofRules],
+      reasons: [...initialWarnings(scenario, [violated.invariant]), ...doubts],
+      strict: scenario.strict,
     });
   }
   const { distinct: states } = exploration;
@@ -118,32 +117,48 @@ function modelCheckVerdict(result: ExhaustResult, isInterrupted: boolean): Verdi
     exploration.reason === 'complete'
       ? [...idle, ...unchecked]
       : [reason('states-unexplored', { states })];
-  const hasFaults = scenario.faults.length > 0 || scenario.random_faults !== undefined;
-  const invariants = [...plan.notAsked, ...timed];
-  const forgotten =
-    plan.unhashed.length > 0 ? [reason('monitor-without-hash', { invariants: plan.unhashed })] : [];
-  const unlisted = unlistedGaps(scenario, plan.subject.prepare(plan.seed).world.unlisted ?? []);
-  const ofChecks = [...forgotten, ...unlisted];
-  const warnings = [
-    ...ofRules,
-    ...ofChecks.filter((one) => !(scenario.strict && isGap(one))),
-    ...initialWarnings(scenario),
-    ...unusedKeyWarnings(scenario),
-    ...unmetNeeds(scenario),
-    ...unsoughtShows(scenario),
-    ...knownStateWarnings(scenario, result.knownEntries),
-    ...(invariants.length > 0 ? [reason('time-not-modelled', { invariants })] : []),
-    ...(hasFaults ? [reason('faults-not-modelled', {})] : []),
-  ];
   return verdictOf({
     reasons: [
       ...goals.map((one) => withKinds(one, scenario, plan.subject.catalogue)),
       ...reasons,
-      ...gaps,
-      ...ofChecks.filter((one) => scenario.strict && isGap(one)),
+      ...doubts,
+      ...unlistedGaps(scenario, plan.subject.prepare(plan.seed).world.unlisted ?? []),
+      ...initialWarnings(scenario),
+      ...unusedKeyWarnings(scenario),
+      ...unmetNeeds(scenario),
+      ...unsoughtShows(scenario),
+      ...knownStateWarnings(scenario, result.knownEntries),
+      ...notModelled(plan, timed),
     ],
-    warnings,
+    strict: scenario.strict,
     isInterrupted,
     expectsViolation: expectsViolation(plan),
   });
+}
+
+/** What the model leaves out. `timed` are the rules that have read the time. */
+function notModelled(plan: ExhaustPlan, timed: readonly string[]): Reason[] {
+  const { subject, notAsked, unhashed } = plan;
+  const { scenario } = subject;
+  const found: Reason[] = [];
+  if (unhashed.length > 0) {
+    const data = { invariants: unhashed, ...askedChecks(scenario, unhashed) };
+    found.push(reason('monitor-without-hash', data));
+  }
+  const untimed = [...notAsked, ...timed];
+  const { asked = [] } = askedChecks(scenario, untimed);
+  if (asked.length > 0) {
+    const flags = asked.map((id) => `--skip ${quoted(id)}`).join(' ');
+    const message =
+      `an exhaustive search has no time, so it cannot check ${asked.join(', ')}; ` +
+      `run the default search for that, and add ${flags} here`;
+    found.push(described('named-untested', message, { invariants: asked }));
+  }
+  const invariants = untimed.filter((id) => !asked.includes(id));
+  if (invariants.length > 0) found.push(reason('time-not-modelled', { invariants }));
+  if (scenario.faults.length > 0 || scenario.random_faults !== undefined) {
+    const leftOut = reason('faults-not-modelled', {});
+    found.push(hasOnlyOutages(scenario) ? leftOut : askedBy(leftOut, 'faults'));
+  }
+  return found;
 }

@@ -3,7 +3,7 @@ import { maskSecrets } from '../../support/io/index.ts';
 import { integerSeed, outcomeText } from '../../pipeline/index.ts';
 import { rareLines, recheckCommand } from '../../report/index.ts';
 import { coveredText } from '../../evidence/index.ts';
-import { isGap, messagesOf, type Reason } from '../../reasons/index.ts';
+import { messagesOf, preventsPass, type Reason } from '../../reasons/index.ts';
 import { count } from '../../report/story/index.ts';
 import { failedTexts, tryService, type Progress, type Report } from '../../frontends/try/index.ts';
 import { InputError, MOST_RUNS, optionsOf, wholeNumber } from '../input/index.ts';
@@ -129,7 +129,7 @@ const STRICT_NOTE = '  That test is strict: it is inconclusive as long as these 
 
 /** The written test guesses no routes. */
 function isGapOfTest(warning: Reason): boolean {
-  return warning.code !== 'guesses-unserved' && isGap(warning);
+  return warning.code !== 'guesses-unserved' && preventsPass(warning, true);
 }
 
 function reportText(report: Report, session: Session): string {

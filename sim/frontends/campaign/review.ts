@@ -7,6 +7,7 @@ import {
   baseNameOf,
   safeName,
   stemOf,
+  joinedVerdict,
   verdictOf,
   warningPlace,
   withWarningRuns,
@@ -25,7 +26,7 @@ import {
   writeUpPaths,
   type ArtifactPaths,
 } from '../../report/index.ts';
-import { described, type Reason } from '../../reasons/index.ts';
+import { askedBy, described, type Reason } from '../../reasons/index.ts';
 import { count } from '../../report/story/index.ts';
 import { knownEntriesOf, mayBeEntryFor } from '../../scenario/index.ts';
 import { isSameRun, readTrace } from '../../trace/index.ts';
@@ -120,24 +121,22 @@ export class Review {
       ...(manifest.merged?.missingShards ?? []).map((shard) => `shard ${shard} is missing`),
       ...(isCutShort ? ['the campaign is not finished'] : []),
     ];
-    const warnings: Reason[] = [];
-    const ofScenarios = [...scenarios].flatMap(([scenario, coverage]): readonly Reason[] => {
+    const ofScenarios = [...scenarios].map(([scenario, coverage]) => {
       const { isRetired, runs, target, happened, regressions } = coverage;
-      if (isRetired) return [described('batch-abandoned', RETIRED, { scenario })];
+      if (isRetired)
+        return verdictOf({ reasons: [described('batch-abandoned', RETIRED, { scenario })] });
       const judged = verdictOf({
         // Journals written by earlier versions have neither the scenario nor its counts.
         runs: { scenario: target.scenario, tally: { runs, ...happened } },
-        reasons: regressions.flatMap((tried) => tried.reasons),
-        warnings: regressions.flatMap((tried) => tried.warnings),
+        reasons: regressions.flatMap((tried) => [...tried.reasons, ...tried.warnings]),
         expectsViolation: target.expectsViolation,
         failures: findings.filter(({ job }) => job.file === scenario).map(violatedOf),
       });
-      const { reasons, warnings: own = [] } = withWarningRuns(judged, (id) =>
+      const { reasons, warnings = [] } = withWarningRuns(judged, (id) =>
         this.warningRun(scenario, id),
       );
       const named = (one: Reason) => ({ ...one, data: { ...one.data, scenario } });
-      warnings.push(...own.map(named));
-      return reasons.map(named);
+      return { failures: [], reasons: reasons.map(named), warnings: warnings.map(named) };
     });
     const reasons = [
       ...incomplete.map((text) => described('campaign-incomplete', text)),
@@ -149,14 +148,14 @@ export class Review {
           scenario: one.job.file,
         }),
       ),
-      ...ofScenarios,
     ];
     if (this.summary.lacksRuns) {
-      const hasStrict = manifest.targets.some(({ scenario }) => scenario?.strict);
-      const gaps = hasStrict || manifest.requireAllRuns === true ? reasons : warnings;
-      gaps.push(described('search-cut', CUT, { runs: this.summary.total.runs }));
+      const cut = described('search-cut', CUT, { runs: this.summary.total.runs });
+      reasons.push(manifest.requireAllRuns === true ? askedBy(cut, 'requireAllRuns') : cut);
     }
-    return verdictOf({ failures: findings.map(violatedOf), reasons, warnings, isInterrupted });
+    const strict = manifest.targets.some(({ scenario }) => scenario?.strict);
+    const failed = verdictOf({ failures: findings.map(violatedOf) });
+    return joinedVerdict([failed, verdictOf({ reasons, strict }), ...ofScenarios], isInterrupted);
   }
 
   get exitCode(): ExitCode {

@@ -16,6 +16,7 @@ import { formatStory, foundAgainText, keptText, layOutFailure } from '../../repo
 import { acceptTextOf, rareNeeds, type FailureParts } from '../../report/index.ts';
 import { shortestOf } from './candidates.ts';
 import { confirmCounterexample } from './confirm.ts';
+import type { Unjudged } from './dropped.ts';
 import { GeneratedScenario } from './generated.ts';
 import { InconclusiveError } from './evidence.ts';
 import { blamedIn, runContextOf } from './holds.ts';
@@ -57,15 +58,37 @@ export function throwCounterexample<T>(
   return confirmCounterexample(value, canWait)?.then(fail) ?? fail();
 }
 
+/** Like `throwCounterexample`, for a run that fast-check does not know to have failed. */
+export function throwUnjudged<T>(
+  { value: given, path, why }: Unjudged,
+  passed: fc.RunDetails<T>,
+  folder: string,
+  canWait = false,
+): Promise<never> {
+  const value = given as Run;
+  if (value instanceof Schedule) {
+    const run = blamedIn(value);
+    runContextOf(value).blamed = shortestOf(run, limitsOf(value)) ?? run;
+  }
+  const details = {
+    ...passed,
+    counterexamplePath: path,
+    errorInstance: null,
+    verbose: fc.VerbosityLevel.None,
+  } as fc.RunDetails<T>;
+  const fail = (): never => throwReport(value, [], details, folder, why);
+  return confirmCounterexample(value, canWait)?.then(fail) ?? fail();
+}
+
 function throwReport<T>(
   value: Run,
   values: readonly unknown[],
   details: fc.RunDetails<T>,
   folder: string,
+  said = messageOf(details),
 ): never {
   const { errorInstance: cause, seed } = details;
   const regressionFile = regressionFileOf(value);
-  const said = messageOf(details);
   // `toHold` has the whole run in its message, and test runners print the cause of an error.
   const addsNothing =
     said === RETURNED_FALSE || said === runContextOf<Run>(blamedIn(value)).matcherMessage;
@@ -88,7 +111,8 @@ function throwReport<T>(
     details.verbose === fc.VerbosityLevel.None ? '' : `\n${fc.defaultReportMessage(details)}`;
   throw reportError(
     (style) => before + report(style) + after,
-    (message) => withTestFrames(() => new Error(message, addsNothing ? {} : { cause })),
+    (message) =>
+      withTestFrames(() => new Error(message, addsNothing || cause === null ? {} : { cause })),
   );
 }
 
@@ -117,8 +141,10 @@ function messageOf<T>(details: fc.RunDetails<T>): string {
 }
 
 /** The rest of a schedule's path would skip the predicate, which chooses the run to shrink. */
-function optionsText<T>(run: Run, { seed, counterexamplePath }: fc.RunDetails<T>): string {
-  const path = run instanceof Schedule ? counterexamplePath?.split(':')[0] : counterexamplePath;
+function optionsText<T>(run: Run, details: fc.RunDetails<T>): string {
+  const { seed, counterexamplePath, numRuns } = details;
+  if (counterexamplePath === null) return `{ seed: ${seed}, numRuns: ${numRuns} }`;
+  const path = run instanceof Schedule ? counterexamplePath.split(':')[0] : counterexamplePath;
   return `{ seed: ${seed}, path: "${path}", endOnFailure: true }`;
 }
 

@@ -1,17 +1,49 @@
 /** What the runs of a property have tested. No generated value depends on its content. */
-import { warningIdsIn, type World } from '../../engine/index.ts';
+import { warningIdsIn, type Violation, type World } from '../../engine/index.ts';
 import { tallyRun, type Tally } from '../../evidence/index.ts';
 import { perSubject, type Subject } from '../../load/run/index.ts';
 import { messagesOf, type Reason } from '../../reasons/index.ts';
-import { EARLY_RUNS, verdictOf, withOptions } from '../../pipeline/index.ts';
+import { EARLY_RUNS, joinedVerdict, withOptions } from '../../pipeline/index.ts';
 import type { EarlyRun, Recording, Verdict } from '../../pipeline/index.ts';
+import type { Search } from '../../search/index.ts';
 import { maskSecrets } from '../../support/io/index.ts';
-import type { Use } from './dropped.ts';
+
+export interface Run {
+  readonly subject: Subject;
+  readonly violation: Violation | null;
+  readonly world: World;
+  keep(): Recording | null;
+}
 
 /** The settings of one arbitrary. */
 export interface Source {
   readonly subject: Subject;
   readonly requireAllRuns: boolean;
+  /** How to make extra runs, if the values leave something untested. */
+  readonly extra?: () => { readonly search: Search; readonly isWithoutFaults: boolean };
+}
+
+/** What a predicate has done with one value. */
+export interface Use {
+  /** The values of a property have consecutive numbers. */
+  readonly number: number;
+  /** The invariant that the value is known to violate. */
+  violated?: string | undefined;
+  /** The value itself, if it has a violation that a report may need. */
+  value?: Run | undefined;
+  /** The invariant for which `holds` was false. */
+  refuted?: string | undefined;
+  /** The invariant that the value violates, until the predicate looks at its run. */
+  unread?: string | undefined;
+  /** The invariant whose violation has ended the run, if the predicate has read its history. */
+  cutBy?: string | undefined;
+  /** The predicate has read `violation`, so it judges violations itself. */
+  hasReadViolation?: boolean;
+}
+
+/** The invariant whose violation the predicate has not judged, if it has let this value pass. */
+export function droppedBy({ hasReadViolation, refuted, unread, cutBy }: Use): string | undefined {
+  return hasReadViolation === true ? undefined : (refuted ?? unread ?? cutBy);
 }
 
 interface RepeatableRun {
@@ -35,6 +67,8 @@ export class Evidence {
   asksForAll = false;
   /** One for each value. */
   readonly uses: Use[] = [];
+  /** The number of the value that is being generated. */
+  latestValue = 0;
   /** The gaps that the tally does not show, by message. */
   readonly gaps = new Map<string, Reason>();
   /** By the id of a warning, the first run that had it. */
@@ -45,6 +79,8 @@ export class Evidence {
   onRun: ((world: World) => void) | undefined;
   /** The plugin makes the test strict, whatever the arbitrary's options are. */
   private readonly strict: boolean;
+  /** The uses that may still hold their value. */
+  private holding: Use[] = [];
 
   constructor(source: Source, strict = false) {
     this.source = source;
@@ -56,6 +92,18 @@ export class Evidence {
     return this.strict ? strictVariant(subject) : subject;
   }
 
+  /** It keeps the first value whose violation was dropped, and the two that may be cut off. */
+  addUse(): Use {
+    const use = { number: this.latestValue };
+    const earlier = this.holding.filter(({ number }) => number < use.number - 1);
+    const kept = earlier.find((one) => droppedBy(one) !== undefined);
+    const released = earlier.filter((one) => one !== kept);
+    for (const one of released) one.value = undefined;
+    this.holding = [...this.holding.filter((one) => !released.includes(one)), use];
+    this.uses.push(use);
+    return use;
+  }
+
   addRun(run: RepeatableRun, world: World): void {
     this.onRun?.(world);
     const { subject, timeline } = run;
@@ -65,7 +113,7 @@ export class Evidence {
     for (const id of warningIdsIn(world)) if (!this.warnedIn.has(id)) this.warnedIn.set(id, run);
   }
 
-  /** It warns at once, because the property may lack the plugin. */
+  /** It warns at once, because no verdict follows a counterexample or `fc.check`. */
   addGap(gap: Reason): void {
     this.gaps.set(gap.message, gap);
     warnOnce(this.source.subject, gap);
@@ -78,7 +126,7 @@ export class InconclusiveError extends Error {
 
   constructor(reasons: readonly Reason[]) {
     super(maskSecrets(`inconclusive: ${messagesOf(reasons).join('\n')}`));
-    this.verdict = verdictOf({ reasons });
+    this.verdict = joinedVerdict([{ failures: [], reasons }]);
   }
 }
 

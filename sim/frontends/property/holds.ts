@@ -5,21 +5,14 @@
 import { historyOf, type ClientHistory } from '../../history/index.ts';
 import { voting } from '../../../invariants/index.ts';
 import { aside, handlersDoNotThrow } from '../../engine/index.ts';
-import type { Violation, World } from '../../engine/index.ts';
 import { MEMBER_PROGRESS, PROGRESS } from '../../faults/index.ts';
 import { perSubject, tryChanged, type Subject } from '../../load/run/index.ts';
-import { described, type Reason, isGap } from '../../reasons/index.ts';
-import { checkingOnly, goingPast, warningsIn, type Recording } from '../../pipeline/index.ts';
+import { described, type Reason } from '../../reasons/index.ts';
+import { checkingOnly, goingPast, warningsIn } from '../../pipeline/index.ts';
 import { hint, knownInvariants, setting } from '../../scenario/index.ts';
-import type { Use } from './dropped.ts';
-import { InconclusiveError, warnOnce, type Evidence, type Source } from './evidence.ts';
+import { warnOnce, type Evidence, type Run, type Source, type Use } from './evidence.ts';
 
-export interface Run {
-  readonly subject: Subject;
-  readonly violation: Violation | null;
-  readonly world: World;
-  keep(): Recording | null;
-}
+export type { Run };
 
 /** Changes which invariants a subject checks. Null if the result is invalid. */
 type Change = (subject: Subject) => Subject | null;
@@ -50,7 +43,7 @@ const runContexts = new WeakMap<Run, RunContext<Run>>();
 
 /** The constructor of a run calls this. */
 export function createRunContext<T extends Run>(run: T, repeat: RunContext<T>['repeat']): void {
-  runContexts.set(run, { written: run.subject, repeat, use: {} });
+  runContexts.set(run, { written: run.subject, repeat, use: { number: 0 } });
 }
 
 export function runContextOf<T extends Run>(run: T): RunContext<T> {
@@ -70,9 +63,15 @@ export function blamedIn<T extends Run>(value: T): T {
 
 /** From now on, every read of the value counts as the predicate's. */
 export function watchUse(value: Run, evidence: Evidence, unread?: string): void {
-  const use = { unread };
-  runContextOf(value).use = use;
-  evidence.uses.push(use);
+  runContextOf(value).use = Object.assign(evidence.addUse(), { unread });
+  noteViolated(value, unread);
+}
+
+function noteViolated(value: Run, invariant: string | undefined): void {
+  if (invariant === undefined) return;
+  const { use } = runContextOf(value);
+  use.violated ??= invariant;
+  use.value = value;
 }
 
 /** A run ends at its first violation, so its history may lack the harm that follows. */
@@ -81,6 +80,7 @@ export function historyIn(value: Run): ClientHistory {
   const { use } = runContextOf(value);
   const { hasReadViolation = false } = use;
   use.cutBy = value.violation?.invariant;
+  noteViolated(value, use.cutBy);
   use.hasReadViolation = hasReadViolation;
   return historyOf(world);
 }
@@ -93,6 +93,7 @@ export function holdsIn(value: Run, invariant: string | undefined): boolean {
   if (failing !== null) runContext.blamed = failing;
   if (invariant === undefined && runContext.evidence) runContext.evidence.asksForAll = true;
   use.refuted ??= failing?.violation?.invariant;
+  noteViolated(value, use.refuted);
   // The reads above are not the predicate's.
   use.hasReadViolation = hasReadViolation;
   return failing === null;
@@ -180,10 +181,9 @@ const checkedIn = perSubject((subject): string[] => {
   return [...failing, handlersDoNotThrow].map(({ id }) => id);
 });
 
-/** Warns that the invariant is not checked or, with `strict`, throws. */
+/** A run that no arbitrary has made can only warn that the invariant is not checked. */
 function reportUnchecked(test: Subject, invariant: string, evidence?: Evidence): void {
   const gap = notChecked(test, invariant);
-  if (test.scenario.strict && isGap(gap)) throw new InconclusiveError([gap]);
   if (evidence === undefined) warnOnce(test, gap);
   else evidence.addGap(gap);
 }

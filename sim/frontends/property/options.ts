@@ -12,15 +12,25 @@ export interface PropertyOptions {
   readonly skip?: readonly string[];
   /** Each replaces the same one of the scenario's `bounds`: `{ crashes: 1, restarts: 0 }`. */
   readonly bounds?: StatedBounds;
-  /** Replaces the scenario's `strict`: the plugin throws if the runs left a check untested. */
+  /** Replaces the scenario's `strict`: thin evidence makes the property inconclusive too. */
   readonly strict?: boolean | string;
-  /** The plugin throws if a time limit of fast-check interrupts the property. */
+  /** A property that a time limit of fast-check interrupts is inconclusive. */
   readonly requireAllRuns?: boolean;
   /**
    * A folder whose failures every property tries first, relative to the working directory. New
    * failures are added to it.
    */
   readonly regressions?: string;
+}
+
+/** How `plugin` judges a property, and where it saves a failure. */
+export interface PluginOptions {
+  /** The folder for the files of a failure or a warning. Default `out`. */
+  readonly out?: string;
+  /** Thin evidence makes the property inconclusive too. It includes `requireAllRuns`. */
+  readonly strict?: boolean | string;
+  /** A property that a time limit of fast-check interrupts is inconclusive. */
+  readonly requireAllRuns?: boolean;
 }
 
 export const PROPERTY_OPTIONS = [

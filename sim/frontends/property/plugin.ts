@@ -1,22 +1,16 @@
 /** The fast-check plugin. Unlike a reporter, it sees exactly the runs of its own property. */
-import type * as fc from 'fast-check';
+import * as fc from 'fast-check';
 import { nextTurn } from '../../support/io/index.ts';
 import { Assertion } from './assertion.ts';
+import { currentCall } from './caller.ts';
 import { throwCounterexample } from './counterexample.ts';
-import type { Evidence } from './evidence.ts';
-import { readOptions } from './options.ts';
-import { reportGaps } from './verdict.ts';
-import { notePlugin } from './versions.ts';
+import { GeneratedScenario } from './generated.ts';
+import { readOptions, type PluginOptions } from './options.ts';
+import { collectedBy, isOurReporter } from './reporter.ts';
+import { Schedule } from './schedule.ts';
+import { judgeProperty } from './verdict.ts';
 
-/** How `plugin` judges a property, and where it saves a failure. */
-export interface PluginOptions {
-  /** The folder for the files of a failure or a warning. Default `out`. */
-  readonly out?: string;
-  /** A property whose runs have left any check untested is inconclusive. */
-  readonly strict?: boolean | string;
-  /** A property that a time limit of fast-check interrupts is inconclusive. */
-  readonly requireAllRuns?: boolean;
-}
+export { namesOfFastCheck } from './versions.ts';
 
 type Generate<T> = (random: fc.Random, runId?: number) => fc.Value<T>;
 /** From fast-check 5 on, a run gets a context after its value. */
@@ -24,51 +18,85 @@ type Run = (...args: unknown[]) => unknown;
 
 /** A part of `fc.PluginInstance`, which the types of older versions lack. */
 interface PluginInstance<T> {
-  decorateGenerate(generate: Generate<T>): Generate<T>;
-  onAllRunsComplete(details: fc.RunDetails<T>): void;
+  decorateGenerate?(generate: Generate<T>): Generate<T>;
+  onAllRunsComplete?(details: fc.RunDetails<T>): void;
 }
 
-/** The evidence by `fc.RunDetails`, for a property that has a reporter too. */
-export const evidenceOfPlugin = new WeakMap<object, Evidence[][]>();
+/** fast-check gives all plugins of one property the same store. */
+type Store = Pick<Map<symbol, Assertion>, 'get' | 'set'>;
+const IN_STORE = Symbol('schism');
 
 /**
- * For fast-check 4.10 and later: `await fc.assert(property, { plugins: [plugin()] })`. When the
- * property fails, the plugin saves the counterexample's scenario and trace, and throws an Error
- * with its story. When it passes, it warns of what the runs have not tested, or throws if the
- * test is `strict`. In an asynchronous property, it lets the test runner work after each value.
+ * Options for the verdict of a property, with fast-check 4.10 and later:
+ * `await fc.assert(property, { plugins: [plugin({ out: 'traces' })] })`. Schism judges and reports
+ * a property without it too.
  */
 export function plugin(options: PluginOptions = {}): <T>() => PluginInstance<T> {
   const read = readOptions('plugin', options, ['out', 'strict', 'requireAllRuns']);
-  notePlugin(read.strict === true || read.requireAllRuns === true);
-  return <T>() => {
-    let assertion = new Assertion();
-    // fast-check waits for the plugins of an asynchronous property only.
-    let isAsync = false;
-    // Its type would change what TypeScript infers for a list of plugins, so it is not declared.
-    const decorateRun =
-      (run: Run): Run =>
-      (...args) => {
-        const result = run(...args);
-        isAsync ||= isPromise(result);
-        return assertion.hasRuns ? afterTurn(result) : result;
-      };
-    const instance: PluginInstance<T> = {
-      decorateGenerate: (generate) => (random, runId) => {
-        assertion = assertion.beginValue(random);
-        assertion.strict ||= read.strict === true;
-        return generate(random, runId);
-      },
-      onAllRunsComplete(details): unknown {
-        const groups = assertion.groups();
-        evidenceOfPlugin.set(details, groups);
-        // As a global plugin, it also sees properties without a run. Those are left to fast-check.
-        if (details.failed) return throwCounterexample(details, read.out ?? 'out', isAsync);
-        if (groups.length > 0) reportGaps(details, read, groups, read.out ?? 'out');
-        return undefined;
-      },
+  return (...given: unknown[]) => instanceIn(given[1] as Store, read);
+}
+
+const installed = new WeakSet<object>();
+
+/** Lets a copy of fast-check judge every property that has runs. An old one has no way to. */
+export function installIn({ installGlobalPlugin }: Partial<typeof fc>): void {
+  if (installGlobalPlugin === undefined || installed.has(installGlobalPlugin)) return;
+  installed.add(installGlobalPlugin);
+  installGlobalPlugin((_, store) => instanceIn(store as Store, null));
+}
+
+installIn(fc);
+
+/** The first instance of a property does the work, with the options of all. */
+function instanceIn<T>(store: Store, options: Assertion['options']): PluginInstance<T> {
+  const outer = store.get(IN_STORE);
+  const assertion = outer ?? new Assertion();
+  store.set(IN_STORE, assertion);
+  if (options !== null) assertion.options = { ...assertion.options, ...options };
+  if (outer !== undefined) return {};
+  const mayThrow = currentCall()?.isAssertion !== false;
+  // fast-check waits for the plugins of an asynchronous property only.
+  let canWait = false;
+  // Its type would change what TypeScript infers for a list of plugins, so it is not declared.
+  const decorateRun =
+    (run: Run): Run =>
+    (...args) => {
+      if (!assertion.hasGenerated) noteExamples(assertion, args[0]);
+      const result = run(...args);
+      canWait ||= isPromise(result);
+      return assertion.hasRuns ? afterTurn(result) : result;
     };
-    return Object.assign(instance, { decorateRun });
+  const instance: PluginInstance<T> = {
+    decorateGenerate: (generate) => (random, runId) => {
+      assertion.beginValue(random);
+      return generate(random, runId);
+    },
+    onAllRunsComplete(details): unknown {
+      const collected = assertion.collected();
+      collectedBy.set(details, collected);
+      if (!mayThrow || (assertion.options === null && isForReporter(details))) return undefined;
+      const { out = 'out', strict, requireAllRuns } = assertion.options ?? {};
+      // A property without a run is left to fast-check.
+      if (details.failed) return throwCounterexample(details, out, canWait);
+      if (collected.groups.length === 0) return undefined;
+      collectedBy.set(details, null);
+      return judgeProperty(details, collected, { out, strict, requireAllRuns, canWait });
+    },
   };
+  return Object.assign(instance, { decorateRun });
+}
+
+/** Any reporter tells a failure, but only ours knows what a pass has tested. */
+function isForReporter<T>({ failed, runConfiguration }: fc.RunDetails<T>): boolean {
+  const reporter = runConfiguration.reporter ?? runConfiguration.asyncReporter;
+  return reporter !== undefined && (failed || isOurReporter(reporter));
+}
+
+function noteExamples(assertion: Assertion, values: unknown): void {
+  for (const value of Array.isArray(values) ? (values as unknown[]) : []) {
+    if (value instanceof Schedule || value instanceof GeneratedScenario)
+      assertion.addExample(value);
+  }
 }
 
 function isPromise(result: unknown): result is Promise<unknown> {

@@ -27,7 +27,8 @@ import { runContextOf, watchUse } from './holds.ts';
 import { PROPERTY_OPTIONS, readOptions, warnOfUnknown, type PropertyOptions } from './options.ts';
 import { inheritOrigin, noteGenerated } from './origin.ts';
 import { KeptFailures } from './regressions.ts';
-import { withOptions, withTimeline, type Failure, type TestOptions } from '../../pipeline/index.ts';
+import { searchOf, withOptions, withTimeline } from '../../pipeline/index.ts';
+import type { Failure, TestOptions } from '../../pipeline/index.ts';
 import { type ProtocolModule, type Subject, type SubjectInput } from '../../load/run/index.ts';
 import { isClassFile } from '../../load/registry/index.ts';
 import { limitsOf, noteRunningTest } from './shrink-limits.ts';
@@ -99,6 +100,10 @@ class ScenarioArbitrary extends Drafted<Draft, GeneratedScenario> {
         return fullest;
       },
       requireAllRuns: shared.requireAllRuns === true,
+      extra: () => ({
+        search: searchOf(this.source.subject, { seed: '0' }),
+        isWithoutFaults: true,
+      }),
     };
     if (shared.regressions !== undefined) {
       const smallest = open({

@@ -60,8 +60,12 @@ export class ScheduleArbitrary extends fc.Arbitrary<Schedule> {
     super();
     const shared = readOptions('schedules', options, SHARED_OPTIONS, OWN_OPTIONS);
     const test = withOptions(subject, shared);
-    this.source = { subject: test, requireAllRuns: shared.requireAllRuns === true };
     this.runs = new SeededRuns(test, options);
+    this.source = {
+      subject: test,
+      requireAllRuns: shared.requireAllRuns === true,
+      extra: () => ({ search: this.runs.search, isWithoutFaults: false }),
+    };
     this.batch = options.batch ?? 1;
     this.hasOwnScope = Object.keys(options.scope ?? {}).length > 0;
     if (shared.regressions !== undefined) {
@@ -105,7 +109,7 @@ export class ScheduleArbitrary extends fc.Arbitrary<Schedule> {
     return fc.stream(candidatesOf(value)).map((candidate) => {
       this.kept?.own(candidate.value);
       inheritOrigin(candidate.value, value);
-      // Only a counterexample is shrunk, so it is kept even without the plugin.
+      // Only a counterexample is shrunk, so it is kept even under `fc.check`.
       if (candidate.context === 'shrunk') keepRegression(candidate.value);
       return candidate;
     });

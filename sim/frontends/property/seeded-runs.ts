@@ -23,7 +23,7 @@ import {
   SHARED_SEED,
   strategiesOfSeed,
 } from '../../search/index.ts';
-import type { Portfolio, Runs, Scope, SearchStrategy } from '../../search/index.ts';
+import type { Portfolio, Runs, Scope, Search, SearchStrategy } from '../../search/index.ts';
 import { UsageError } from '../../support/io/index.ts';
 import { Evidence } from './evidence.ts';
 import { belongingTo, runContextOf } from './holds.ts';
@@ -36,10 +36,11 @@ interface SearchChoice {
 }
 
 export class SeededRuns {
+  readonly search: Search;
   private readonly test: Subject;
   private readonly portfolio: Portfolio;
   private readonly contextOf: (subject: Subject) => SearchContext;
-  /** What has had the portfolio's `firstRun`. Without the plugin, a property has several. */
+  /** What has had the portfolio's `firstRun`. With a reporter, a property has several. */
   private readonly begun = new WeakSet<Evidence>();
   /** Null if the test has chosen its runs, which attacks would not respect. */
   private readonly harms: HarmSearch<Schedule> | null;
@@ -53,6 +54,7 @@ export class SeededRuns {
     const portfolio =
       own ?? searchFor({ subject: test, seed, ...(strategy && { strategy }) }).portfolio;
     const search = searchOf(test, { seed, portfolio, scope });
+    this.search = search;
     this.test = test;
     this.portfolio = search.portfolio;
     const isChosen = own !== undefined || strategy !== undefined || Object.keys(scope).length > 0;

@@ -4,6 +4,7 @@
  * the reporter takes that of the latest values.
  */
 import type * as fc from 'fast-check';
+import type { Collected } from './dropped.ts';
 import { Evidence, FIRST_BIAS, type Source } from './evidence.ts';
 
 interface Entry {
@@ -27,6 +28,12 @@ const latest = new WeakMap<Source, Entry>();
 export function logValue(source: Source, random: fc.Random, bias: number | undefined): Evidence {
   const number = numbers.get(random) ?? ++generated;
   numbers.set(random, number);
+  const evidence = evidenceOfValue(source, number, bias);
+  evidence.latestValue = number;
+  return evidence;
+}
+
+function evidenceOfValue(source: Source, number: number, bias: number | undefined): Evidence {
   const before = latest.get(source);
   if (before?.last === number) return before.evidence;
   // No property begins with such a value, so it needs no entry of its own.
@@ -48,7 +55,7 @@ export function forgetEvidence(source: Source): void {
 }
 
 /** Takes the evidence of the property that has just ended after `values`, by subject. */
-export function takeEvidence(values: number): Evidence[][] {
+export function takeEvidence(values: number): Collected {
   const recent = log.filter(({ last }) => last > generated - values);
   const sources = new Set(recent.map(({ evidence }) => evidence.source));
   const bySource = groupBy(log, ({ source }) => source);
@@ -64,7 +71,12 @@ export function takeEvidence(values: number): Evidence[][] {
   const taken = new Set(groups.flat());
   log = log.filter((entry) => !taken.has(entry));
   for (const { evidence } of taken) latest.delete(evidence.source);
-  return groups.map((entries) => entries.map(({ evidence }) => evidence));
+  return {
+    groups: groups.map((entries) =>
+      entries.toSorted((a, b) => a.last - b.last).map(({ evidence }) => evidence),
+    ),
+    firstValue: (ended.length > 0 ? end : generated) - values + 1,
+  };
 }
 
 /** The entries of the last `values` values, the latest first. Empty if there are fewer. */

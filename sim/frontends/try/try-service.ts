@@ -4,9 +4,16 @@ import { dirname, join, relative, resolve } from 'node:path';
 import { ComposeError } from '../../programs/compose/index.ts';
 import { codeOf, maskSecrets, UsageError, writingProblem } from '../../support/io/index.ts';
 import { foldersOf, unknownHostText } from '../../programs/cluster/index.ts';
-import { stopVerdict, verdictOf, violatedIn, type TestListener } from '../../pipeline/index.ts';
+import { stopVerdict, joinedVerdict, violatedIn, type TestListener } from '../../pipeline/index.ts';
 import type { SavedFailure, TestOptions, Verdict, ViolationSummary } from '../../pipeline/index.ts';
-import { described, reason, rowOf, type Reason, isGap } from '../../reasons/index.ts';
+import {
+  askedBy,
+  described,
+  preventsPass,
+  reason,
+  rowOf,
+  type Reason,
+} from '../../reasons/index.ts';
 import { SERVICE_CHECKS } from '../../scenario/index.ts';
 import { ClientSource, SimulationError, seedOfFailure, testPrograms } from '../simulate/index.ts';
 import {
@@ -114,12 +121,14 @@ export async function tryService(options: TryOptions, progress: Progress): Promi
 type Say = (text: string) => void;
 
 function combined({ findings, reasons, warnings }: Draft, signal: AbortSignal): Verdict {
-  return verdictOf({
-    failures: findings.map(({ place: _place, seed: _seed, page: _page, ...failure }) => failure),
-    reasons: withoutRepeats(reasons),
-    warnings: withoutRepeats(warnings),
-    isInterrupted: signal.aborted,
-  });
+  const failures = findings.map(({ place: _place, seed: _seed, page: _page, ...rest }) => rest);
+  const judged = { failures, reasons: withoutRepeats(reasons), warnings: withoutRepeats(warnings) };
+  return joinedVerdict([judged], signal.aborted);
+}
+
+function addJudged(report: Draft, reasons: readonly Reason[], strict?: boolean): void {
+  for (const one of reasons)
+    (preventsPass(one, strict) ? report.reasons : report.warnings).push(one);
 }
 
 function withoutRepeats(reasons: readonly Reason[]): Reason[] {
@@ -202,8 +211,8 @@ async function work(
       const more = `--time ${Math.ceil((2 * seconds * options.runs) / tested.runs)}s`;
       const done = `there was time for only ${tested.runs} of ${runs} runs`;
       const message = `${title}: ${done}; use ${more}`;
-      const gaps = strict || requireAllRuns === true ? report.reasons : report.warnings;
-      gaps.push(described('search-cut', message, { runs: tested.runs, wanted: runs }));
+      const cut = described('search-cut', message, { runs: tested.runs, wanted: runs });
+      addJudged(report, [requireAllRuns === true ? askedBy(cut, 'requireAllRuns') : cut], strict);
     }
     const findings = (tested?.failures ?? []).flatMap(
       (saved) => findingIn(saved, report, answered, stopSignal) ?? [],
@@ -228,9 +237,7 @@ async function work(
   if (cause !== null) {
     report.reasons = [cause, ...report.reasons.filter(({ code }) => !rowOf(code).isSymptom)];
   }
-  for (const warning of load.warnings) {
-    (strict && isGap(warning) ? report.reasons : report.warnings).push(warning);
-  }
+  addJudged(report, load.warnings, strict);
   const { outcome } = combined(report, signal);
   if (outcome !== 'passed' && outcome !== 'failed') return;
   writeNew(file, testText(runner, shared, shown, tests));

@@ -2,11 +2,13 @@
 import type { Reason } from '../../reasons/index.ts';
 import { SharingCheck } from '../confirm/sharing.ts';
 import type { Deadline } from '../deadline.ts';
-import type { Target } from '../target.ts';
+import { drive } from '../interruptible.ts';
+import { searchFor, type Target } from '../target.ts';
 import { testBudget, type Test, type TestListener } from '../test.ts';
 import { testVerdict } from '../verdict/test-verdict.ts';
 import { WitnessFinder } from '../witness/find.ts';
 import { cutOf, passingMs } from './budget.ts';
+import { extraRuns } from './extra-runs.ts';
 import { Pace } from './pace.ts';
 import { search, type IsEnough, type SearchOptions } from './search.ts';
 import type { SearchTotals } from './totals.ts';
@@ -58,7 +60,22 @@ export async function searchFirst(
   const totals = await search(target, watched, isEnough);
   totals.witnesses = finder.witnesses;
   if (hasEnough || deadline.isOutOfTime()) totals.cut = cutAt(totals);
+  if (totals.found === null) await makeExtraRuns(target, test, totals);
   await sharing.conclude(totals.found === null);
   listener.onSearched?.(totals);
   return totals;
+}
+
+/** They count as a part of the last run, so that the same `runs` repeats them. */
+async function makeExtraRuns(target: Target, test: Test, totals: SearchTotals): Promise<void> {
+  const reasons = (): readonly Reason[] => {
+    const verdict = testVerdict(test, totals, []);
+    return verdict.outcome === 'inconclusive' ? verdict.reasons : [];
+  };
+  if (reasons().length === 0) return;
+  const { subject } = target;
+  const found = await drive(
+    extraRuns({ subject, search: searchFor(target), tally: totals.tally, reasons }),
+  );
+  totals.found = found && { ...found, run: totals.runs - 1 };
 }

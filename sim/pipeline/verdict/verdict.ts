@@ -24,7 +24,14 @@ import {
   withKinds,
   type Tally,
 } from '../../evidence/index.ts';
-import { described, ofSingleRun, preventsPass, reason, type Reason } from '../../reasons/index.ts';
+import {
+  askedBy,
+  described,
+  ofSingleRun,
+  preventsPass,
+  reason,
+  type Reason,
+} from '../../reasons/index.ts';
 import { doubtsIn } from '../../rules/index.ts';
 import type { Expectation, Prepared, Scenario } from '../../scenario/index.ts';
 import { count, some } from '../../report/story/index.ts';
@@ -42,9 +49,9 @@ export interface Verdict {
   readonly outcome: 'passed' | 'failed' | 'inconclusive' | 'interrupted';
   /** The distinct violations, including those that the scenario expects. */
   readonly failures: readonly ViolationSummary[];
-  /** What was not tested. A verdict with a reason is never `passed`. */
+  /** What prevents a pass, apart from failures. A verdict with a reason is never `passed`. */
   readonly reasons: readonly Reason[];
-  /** What was not tested, but does not keep the test from passing. Absent if there is none. */
+  /** Advice, which changes no outcome. Absent if there is none. */
   readonly warnings?: readonly Reason[];
 }
 
@@ -74,49 +81,74 @@ interface Evidence {
   /** The runs are all that was asked for, as in `schism run`: a missing violation is a failure. */
   readonly isComplete?: boolean;
   readonly failures?: readonly ViolationSummary[];
-  /** The reasons that the runs do not show, such as a limit that ended the search. */
+  /** What the runs do not show, such as a limit that ended the search. Each has its grade. */
   readonly reasons?: readonly Reason[];
-  /** The warnings that the runs do not show. */
-  readonly warnings?: readonly Reason[];
-  /** Whether gaps are reasons, and not warnings. Default: `strict` of the runs' scenario. */
+  /** Whether thin evidence prevents a pass. Default: `strict` of the runs' scenario. */
   readonly strict?: boolean | undefined;
   readonly isInterrupted?: boolean;
 }
 
 export function verdictOf(evidence: Evidence): Verdict {
-  const { failures = [], isInterrupted, expectsViolation, isComplete } = evidence;
-  const { scenario, tally = {} } = evidence.runs ?? {};
-  const { strict = scenario?.strict } = evidence;
-  const isMissing = expectsViolation && isComplete && failures.length === 0;
-  // A violation ends a search, so what had not happened by then is no reason.
-  const reasons = [...(evidence.reasons ?? []), ...(failures.length > 0 ? [] : untested(evidence))];
-  const hasFinished = failures.length === 0 && !isMissing && !isInterrupted;
-  const ofRuns = scenario && hasFinished ? warningsOf(scenario, tally) : suspiciousSteps(tally);
-  const warnings = scenario ? knownWarnings(scenario, tally, hasFinished) : [];
-  const violated = failures.map(({ invariant }) => invariant);
-  if (scenario) warnings.push(...initialWarnings(scenario, violated));
-  if (scenario && tally.searched !== undefined)
-    ofRuns.push(...unseenViolationGaps(scenario, violated));
-  ofRuns.push(...doubtsIn(tally, failures.length > 0 ? violated : undefined));
-  if (hasFinished) reasons.push(...unreachedGoals(evidence));
-  for (const missing of isMissing ? [] : notShown(evidence)) {
-    if (hasOwnSeed(evidence) || preventsPass(missing, strict)) reasons.push(missing);
-    else warnings.push(missing);
-  }
-  for (const warning of [
-    ...ofRuns,
-    ...refusalWarnings(scenario, tally),
-    ...(evidence.warnings ?? []),
-  ]) {
-    if (preventsPass(warning, strict)) reasons.push(warning);
-    else warnings.push(warning);
-  }
+  const { failures = [], isInterrupted, runs, strict = runs?.scenario?.strict } = evidence;
+  const all = [...(evidence.reasons ?? []), ...reasonsIn(evidence)];
+  // A test that has failed needs no reason, and its report shows the warnings.
+  const reasons = failures.some(isUnexpected) ? [] : all.filter((one) => preventsPass(one, strict));
+  const warnings = all.filter((one) => !reasons.includes(one));
+  const verdict = concluded({ failures, reasons, warnings }, isInterrupted);
+  return lacksViolation(evidence) ? { ...verdict, outcome: 'failed' } : verdict;
+}
+
+/** The verdict of several tests, each of which was judged with its own `strict`. */
+export function joinedVerdict(
+  parts: readonly Omit<Verdict, 'outcome'>[],
+  isInterrupted = false,
+): Verdict {
+  const failures = parts.flatMap((part) => part.failures);
+  const reasons = parts.flatMap((part) => part.reasons);
+  const warnings = parts.flatMap((part) => part.warnings ?? []);
+  return concluded({ failures, reasons, warnings }, isInterrupted);
+}
+
+/** The reasons and the warnings, for a verdict that is judged again with further evidence. */
+export function remarksOf({ reasons, warnings = [] }: Verdict): Reason[] {
+  return [...reasons, ...warnings];
+}
+
+function concluded(
+  { failures, reasons, warnings }: Required<Omit<Verdict, 'outcome'>>,
+  isInterrupted = false,
+): Verdict {
   const details = { failures, reasons, ...(warnings.length > 0 && { warnings }) };
-  if (isMissing || failures.some(({ expected }) => !expected)) {
-    return { outcome: 'failed', ...details };
-  }
+  if (failures.some(isUnexpected)) return { outcome: 'failed', ...details };
   if (isInterrupted) return { outcome: 'interrupted', ...details };
   return { outcome: reasons.length > 0 ? 'inconclusive' : 'passed', ...details };
+}
+
+const isUnexpected = ({ expected }: ViolationSummary): boolean => !expected;
+
+function lacksViolation({ expectsViolation, isComplete, failures = [] }: Evidence): boolean {
+  return expectsViolation === true && isComplete === true && failures.length === 0;
+}
+
+/** All that the runs give to say. */
+function reasonsIn(evidence: Evidence): Reason[] {
+  const { failures = [], isInterrupted } = evidence;
+  const { scenario, tally = {} } = evidence.runs ?? {};
+  const violated = failures.map(({ invariant }) => invariant);
+  const isMissing = lacksViolation(evidence);
+  const hasFinished = failures.length === 0 && !isMissing && !isInterrupted;
+  return [
+    // A violation ends a search, so what had not happened by then is no reason.
+    ...(failures.length > 0 ? [] : untested(evidence)),
+    ...(hasFinished ? unreachedGoals(evidence) : []),
+    ...(scenario ? knownWarnings(scenario, tally, hasFinished) : []),
+    ...(scenario ? initialWarnings(scenario, violated) : []),
+    ...(isMissing ? [] : notShown(evidence)),
+    ...(scenario && hasFinished ? warningsOf(scenario, tally) : suspiciousSteps(tally)),
+    ...(scenario && tally.searched !== undefined ? unseenViolationGaps(scenario, violated) : []),
+    ...doubtsIn(tally, failures.length > 0 ? violated : undefined),
+    ...refusalWarnings(scenario, tally),
+  ];
 }
 
 function unreachedGoals({ runs, witnessed = [] }: Evidence): Reason[] {
@@ -130,12 +162,13 @@ function unreachedGoals({ runs, witnessed = [] }: Evidence): Reason[] {
 }
 
 /** An expected violation does not excuse `shows`: it may end the run before its point. */
-function notShown({ runs, failures = [], isInterrupted }: Evidence): Reason[] {
+function notShown(evidence: Evidence): Reason[] {
+  const { runs, failures = [], isInterrupted } = evidence;
   if (runs?.scenario === undefined || !runs.tally.runs || isInterrupted) return [];
   // For a search, `shows` is a goal or describes another run.
-  if (runs.tally.searched !== undefined) return [];
-  const hasEndedEarly = failures.some(({ expected }) => !expected);
-  return hasEndedEarly ? [] : showsReasons(runs.scenario, runs.tally);
+  if (runs.tally.searched !== undefined || failures.some(isUnexpected)) return [];
+  const missing = showsReasons(runs.scenario, runs.tally);
+  return hasOwnSeed(evidence) ? missing.map((one) => askedBy(one, SHOWS)) : missing;
 }
 
 /** A scenario that states a seed promises its `shows` for that seed only. */
@@ -182,7 +215,7 @@ export function withWrongStep(
   return { ...failure, firstWrongStep: { invariant, event, message } };
 }
 
-interface Searched extends Pick<Evidence, 'reasons' | 'warnings' | 'isInterrupted'> {
+interface Searched extends Pick<Evidence, 'reasons' | 'isInterrupted'> {
   readonly totals: SearchTotals;
   readonly saved: SavedFailure | null;
   /** Further distinct failures. */
@@ -195,25 +228,25 @@ interface Searched extends Pick<Evidence, 'reasons' | 'warnings' | 'isInterrupte
 
 export function searchVerdict(target: Target, searched: Searched): Verdict {
   const { totals, saved, others = [], reasons = [], isInterrupted = false } = searched;
-  const { cut, limit } = searched;
-  const warnings = [...totals.warnings, ...(searched.warnings ?? [])];
-  const requireAllRuns =
-    searched.requireAllRuns === true || target.subject.scenario.strict === true;
-  const cuts = cut && !isInterrupted ? [cut] : [];
-  // A test that names no time must not turn red because its machine is busy.
-  const isStated = limit?.kind === 'flag' || limit?.kind === 'option';
-  const short = isStated && cuts.length > 0 && totals.runs === 1 ? [reason('one-run', {})] : [];
+  const cuts = isInterrupted ? [] : cutReasons(searched);
   const verdict = verdictOf({
     runs: { scenario: target.subject.scenario, tally: totals.tally },
     witnessed: totals.witnesses.map(({ goal }) => goal),
     expectsViolation: expectsViolation(target),
     failures: saved === null ? [] : [saved, ...others].map(violatedIn),
-    reasons: [...totals.undecided, ...reasons, ...(requireAllRuns ? cuts : short)],
-    warnings: requireAllRuns ? warnings : [...warnings, ...cuts],
+    reasons: [...totals.undecided, ...totals.warnings, ...reasons, ...cuts],
     isInterrupted,
   });
   const all = verdict.reasons.map((one) => withBounds(one, target));
   return { ...verdict, reasons: totals.runs === 1 ? all.map(ofSingleRun) : all };
+}
+
+function cutReasons({ cut, limit, totals, requireAllRuns }: Searched): Reason[] {
+  if (!cut) return [];
+  if (requireAllRuns === true) return [askedBy(cut, 'requireAllRuns')];
+  // A test that names no time must not turn red because its machine is busy.
+  const isStated = limit?.kind === 'flag' || limit?.kind === 'option';
+  return isStated && totals.runs === 1 ? [reason('one-run', {}), cut] : [cut];
 }
 
 /** Says how far the search has looked for a goal. */
@@ -244,7 +277,7 @@ export function runVerdict(run: ScenarioRun, prepared: Prepared, recorded: Recor
   };
   // As with an expected violation, what would have come after it is no gap.
   if (run.violation?.isKnown === true && !evidence.expectsViolation) {
-    return verdictOf({ warnings: knownWarnings(scenario, evidence.runs.tally, false) });
+    return verdictOf({ reasons: knownWarnings(scenario, evidence.runs.tally, false) });
   }
   const verdict = verdictOf(evidence);
   const open = undecidedIn(run, prepared);

@@ -2,20 +2,6 @@
 import type { Row } from '../row.ts';
 
 export const blindRows = {
-  'history-cut-short': {
-    message: [
-      '{values} of {passed} values violated {invariants}, which ended their runs, so the predicate',
-      'saw only the start of their histories; also ask for run.holds(), or add that to `skip`',
-    ],
-    grade: 'thin',
-  },
-  'holds-always-false': {
-    message: [
-      'every value violated {invariants}, but the predicate let them pass;',
-      'return the result, as in (run) => run.holds(), or read run.violation if you expect one',
-    ],
-    grade: 'thin',
-  },
   'values-not-run': {
     message: ['the predicate ran none of the generated scenarios; call holds() of each'],
     grade: 'thin',
@@ -55,16 +41,17 @@ export const blindRows = {
   'named-unchecked': {
     message: [
       'no run tested {invariants}, which the scenario names;',
-      'add the faults or requests that exercise it, or make more runs',
+      'add the faults or requests that exercise it, or do not name it',
     ],
-    grade: 'thin',
+    grade: 'untested',
+    mayBeBadLuck: true,
   },
   'expected-violation-unseen': {
     message: [
       'the search ended at its first violation, and has not seen {invariants} violated;',
       'give each expected violation a scenario of its own, and `skip` the others there',
     ],
-    grade: 'thin',
+    grade: 'untested',
   },
   'finally-result-ignored': {
     message: [

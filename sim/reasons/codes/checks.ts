@@ -9,14 +9,14 @@ export const checkRows = {
       'if a value is written twice, avoid deletes and retries, or require `linearizable`; if the ' +
         'search reached a limit, use fewer clients or a shorter `duration`',
     ],
-    grade: 'thin',
+    grade: 'if-asked',
   },
   'check-cut-short': {
     message: [
       '`max_events` ended {runs} of the runs early, so they did not check {invariants};',
       'look for messages that answer each other without end, or raise `max_events`',
     ],
-    grade: 'thin',
+    grade: 'if-asked',
   },
   'added-phase-abandoned': {
     meaning: [
@@ -38,14 +38,15 @@ export const checkRows = {
       '`observe` names {fields}, but never had a value there, so no check has read one;',
       'correct what the field reads, or leave it out',
     ],
-    grade: 'thin',
+    grade: 'untested',
+    mayBeBadLuck: true,
   },
   'decisions-all-alike': {
     message: [
       'the nodes took different commands, but only ever decided {value}, so they could not',
       'disagree; let `decisions` show the decided commands',
     ],
-    grade: 'thin',
+    grade: 'untested',
   },
   'vote-for-null': {
     message: [
@@ -59,6 +60,7 @@ export const checkRows = {
       'no {type} command succeeded, and `submit` threw {errors};',
       'such an error counts as a refusal, so correct its cause if it is a bug',
     ],
-    grade: 'thin',
+    grade: 'untested',
+    mayBeBadLuck: true,
   },
 } as const satisfies Record<string, Row>;

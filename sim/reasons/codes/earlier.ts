@@ -32,7 +32,7 @@ export const earlierRows = {
       'The test no longer allows a fault that a regression file needs.',
       'Allow that fault again, or delete the file.',
     ],
-    grade: 'thin',
+    grade: 'untested',
   },
   'known-failure': {
     meaning: [

@@ -8,7 +8,7 @@ export const faultRows = {
       'a fault of the scenario did not happen: it exceeds `{bounds}`;',
       'raise that number in `bounds`, or remove the fault',
     ],
-    grade: 'thin',
+    grade: 'untested',
   },
   'fault-matched-no-node': {
     message: ['entry {entry} of faults was never injected: it matched no node'],
@@ -25,6 +25,7 @@ export const faultRows = {
       'name other nodes',
     ],
     grade: 'untested',
+    mayBeBadLuck: true,
   },
   'fault-too-late': {
     message: ['entry {entry} of faults was never injected: no run reached {atMs}'],
@@ -34,6 +35,7 @@ export const faultRows = {
       { ...MORE_RUNS, with: ['severalRuns'], without: ['entryAfterEnd'] },
     ],
     grade: 'untested',
+    mayBeBadLuck: true,
     variesByRun: true,
   },
   'fault-condition-unmet': {
@@ -43,12 +45,14 @@ export const faultRows = {
     ],
     remedies: ['use "at" instead', TIME_TO_DECIDE],
     grade: 'untested',
+    mayBeBadLuck: true,
     variesByRun: true,
   },
   'no-random-fault': {
     message: ['none of random_faults was injected in {durationMs}'],
     remedies: ['lower "every"', LONGER_RUN],
     grade: 'untested',
+    mayBeBadLuck: true,
     variesByRun: true,
   },
   'fault-kinds-unused': {
@@ -56,7 +60,8 @@ export const faultRows = {
       'no fault of these kinds was injected in {runs} runs: {kinds};',
       'allow more runs or more time, or remove a kind that cannot affect this system',
     ],
-    grade: 'thin',
+    grade: 'if-asked',
+    mayBeBadLuck: true,
     isSymptom: true,
   },
   'no-request-hit': {
@@ -70,7 +75,7 @@ export const faultRows = {
       { ...MORE_RUNS, with: ['programs', 'runBudget'] },
       'remove this fault',
     ],
-    grade: 'thin',
+    grade: 'if-asked',
     isSymptom: true,
   },
   'connections-unbroken': {
@@ -105,14 +110,15 @@ export const faultRows = {
         instead: { byzantineFault: 'let its `byzantine` fault last longer or cover more messages' },
       },
     ],
-    grade: 'thin',
+    grade: 'if-asked',
+    mayBeBadLuck: true,
   },
   'attack-without-decision': {
     message: [
       'the lies were not aimed, because the class decided nothing in a run without faults;',
       'check that `submit` leads to a decision, and that `observe` shows it',
     ],
-    grade: 'thin',
+    grade: 'untested',
   },
   'attack-without-phases': {
     message: [
@@ -137,7 +143,7 @@ export const faultRows = {
       'that Schism could renew; put the object that host.sign returns into the message as it is,',
       'and not as text or bytes',
     ],
-    grade: 'thin',
+    grade: 'untested',
   },
   'lies-unverified': {
     message: [
@@ -145,7 +151,7 @@ export const faultRows = {
       'although they were signed; it may not call host.verify, or reject them earlier',
       'for a checksum or a signature of its own, which you can turn off in the test',
     ],
-    grade: 'thin',
+    grade: 'untested',
   },
   'malformed-lie': {
     message: [
@@ -181,6 +187,7 @@ export const faultRows = {
       { text: 'search the scenario', instead: { search: MORE_RUNS.text } },
     ],
     grade: 'untested',
+    mayBeBadLuck: true,
   },
   'byzantine-not-a-host': {
     message: ['`byzantine` lists {names}, so no program lied;', 'choose among the hosts {hosts}'],

@@ -11,7 +11,8 @@ export const hitRows = {
       { ...MORE_RUNS, with: ['drawnKindMayHit', 'runBudget'] },
       'remove it',
     ],
-    grade: 'thin',
+    grade: 'if-asked',
+    mayBeBadLuck: true,
     isSymptom: true,
   },
 } as const satisfies Record<string, Row>;

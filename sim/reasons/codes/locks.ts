@@ -7,9 +7,10 @@ export const lockRows = {
       'in {runs} of the runs, consensus/locks could not tell whether a block extends the lock;',
       'let `parents` hold the block of each vote and lock, and their ancestors back to the last',
       'committed block; if it does, a replica has voted for a block with an unknown ancestor and',
-      'no proof, so review its check of certificates',
+      'no proof, so review its check of certificates;',
+      'to go without, write `skip: [consensus/locks]`',
     ],
-    grade: 'thin',
+    grade: 'untested',
   },
   'locks-excused': {
     message: [

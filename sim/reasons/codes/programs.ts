@@ -49,7 +49,7 @@ export const programRows = {
       'look for state that the failed write has left wrong;',
       "if the node stops on purpose, throw the write's error, or give it as the `cause`",
     ],
-    grade: 'thin',
+    grade: 'untested',
     isAboutStep: true,
   },
   'exit-in-outage': {
@@ -79,7 +79,7 @@ export const programRows = {
   },
   unconfirmed: {
     message: ['the simulator may have decided this result:', '{doubt}'],
-    grade: 'thin',
+    grade: 'untested',
   },
   'no-traps': {
     message: [

@@ -17,7 +17,7 @@ export const progressRows = {
       'look in its run for messages that answer each other without end; if the traffic is right, ' +
         'reduce it, or raise `max_events` if the message names it',
     ],
-    grade: 'thin',
+    grade: 'untested',
     isAboutStep: true,
   },
   'idle-member-stays-behind': {

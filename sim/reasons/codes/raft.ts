@@ -76,24 +76,27 @@ export const raftRows = {
       'no run tested {invariants}:',
       'no node called observe({ role, term, commitIndex, log })',
     ],
-    grade: 'thin',
+    grade: 'if-asked',
   },
   'raft-no-leader': {
     message: ["no run tested {invariants}: no node observed the role 'leader'"],
     remedies: [LONGER_RUN, 'fix the election'],
-    grade: 'thin',
+    grade: 'if-asked',
+    mayBeBadLuck: true,
     needsLog: true,
     variesByRun: true,
   },
   'raft-no-entry': {
     message: ['no run tested {invariants}: no log had an entry'],
     remedies: [COMMANDS, 'check that the leader appends the commands that it gets'],
-    grade: 'thin',
+    grade: 'if-asked',
+    mayBeBadLuck: true,
   },
   'raft-no-commit': {
     message: ['no run tested {invariants}: no commitIndex rose above 0'],
     remedies: [COMMANDS, 'fix the commit rule'],
-    grade: 'thin',
+    grade: 'if-asked',
+    mayBeBadLuck: true,
   },
   'raft-liveness-untested': {
     message: [
@@ -102,6 +105,7 @@ export const raftRows = {
     ],
     remedies: [LONGER_RUN],
     grade: 'untested',
+    mayBeBadLuck: true,
     variesByRun: true,
   },
 } as const satisfies Record<string, Row>;

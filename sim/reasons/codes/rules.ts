@@ -4,6 +4,7 @@ import {
   LESS_LOSS,
   LONGER_RUN,
   MORE_RUNS,
+  SKIP,
   STANDSTILL,
   TIME_TO_DECIDE,
   TIMEOUTS,
@@ -13,8 +14,9 @@ import type { Row } from '../row.ts';
 export const ruleRows = {
   'named-untested': {
     message: ['no run tested {invariants}, which the scenario names'],
-    remedies: ['add the faults or requests that exercise it', TIME_TO_DECIDE],
+    remedies: ['add the faults or requests that exercise it', TIME_TO_DECIDE, 'do not name it'],
     grade: 'untested',
+    mayBeBadLuck: true,
   },
   'liveness-untested': {
     message: ['no run gave {invariants} enough time without faults'],
@@ -22,8 +24,10 @@ export const ruleRows = {
       { text: 'end the faults earlier', with: ['faults'] },
       { ...LONGER_RUN, without: ['excusedStall'] },
       MORE_RUNS,
+      SKIP,
     ],
-    grade: 'thin',
+    grade: 'if-asked',
+    mayBeBadLuck: true,
   },
   'progress-stalled': {
     message: [
@@ -45,11 +49,10 @@ export const ruleRows = {
     grade: 'thin',
   },
   'never-exercised': {
-    message: [
-      'no run exercised {invariants}: there was never anything to check;',
-      'add the faults or requests that exercise it, or `skip` it',
-    ],
-    grade: 'thin',
+    message: ['no run exercised {invariants}: there was never anything to check'],
+    remedies: ['add the faults or requests that exercise it', SKIP],
+    grade: 'if-asked',
+    mayBeBadLuck: true,
   },
   'violated-while-node-down': {
     message: [
@@ -61,11 +64,10 @@ export const ruleRows = {
     isAboutStep: true,
   },
   'end-unreached': {
-    message: [
-      'no run reached its end, so `atEnd` of {invariants} was never called;',
-      'allow more runs, or use the strategy `timelines`',
-    ],
-    grade: 'note',
+    message: ['no run reached its end, so `atEnd` of {invariants} was never called'],
+    remedies: ['shorten the duration', 'raise `max_events`', SKIP],
+    grade: 'if-asked',
+    mayBeBadLuck: true,
   },
   'holds-vacuously': {
     message: ['{invariants} had nothing to check'],
@@ -73,7 +75,8 @@ export const ruleRows = {
       { text: 'add the requests, faults or time that exercise the property', instead: TIMEOUTS },
       'list it under `skip`',
     ],
-    grade: 'thin',
+    grade: 'if-asked',
+    mayBeBadLuck: true,
   },
   'default-clients-unserved': {
     message: ['no operation of the default clients was confirmed in {durationMs}'],
@@ -83,7 +86,8 @@ export const ruleRows = {
       LESS_LOSS,
       'turn the clients off with `workload: { clients: 0 }`',
     ],
-    grade: 'thin',
+    grade: 'untested',
+    mayBeBadLuck: true,
   },
   'not-shown': {
     message: ['the scenario is to show {missing}, which did not happen {when}'],
@@ -93,7 +97,7 @@ export const ruleRows = {
       { text: 'change its duration or seed', without: ['stopAfterSchedule'], instead: TIMEOUTS },
       'delete the line `shows: [{shows}]` if that is no longer its point',
     ],
-    grade: 'thin',
+    grade: 'if-asked',
   },
   'not-reached': {
     message: [
@@ -160,7 +164,8 @@ export const ruleRows = {
       { text: 'check that `decided` of observe() rises', with: ['ownCode'] },
       STANDSTILL,
     ],
-    grade: 'thin',
+    grade: 'if-asked',
+    mayBeBadLuck: true,
   },
   'finally-never-ran': {
     message: [
@@ -191,6 +196,7 @@ export const ruleRows = {
     message: ['{invariant} never became true, but had too little time to do so'],
     remedies: [LONGER_RUN],
     grade: 'untested',
+    mayBeBadLuck: true,
     variesByRun: true,
   },
   'value-never-observed': {
@@ -218,32 +224,35 @@ export const ruleRows = {
   },
   'rule-field-missing': {
     message: ['{rule} reads {field}, which was never observed;', '{remedy}'],
-    grade: 'thin',
+    grade: 'untested',
+    mayBeBadLuck: true,
   },
   'rule-value-unknown': {
     message: [
       '{rule} compares {field} with {value}, which it never was;',
-      'its values include {values}',
+      'its values include {values}.',
+      'Correct the rule, or write `skip: [{rule}]`',
     ],
-    grade: 'thin',
+    grade: 'untested',
+    mayBeBadLuck: true,
   },
   'rule-field-misused': {
     message: ['{rule} uses {field} {how}'],
-    grade: 'thin',
+    grade: 'untested',
   },
   'rule-keeps-state': {
     message: [
       '{rule} {how}, so it mixes the states of all runs;',
       'a rule has no memory: observe what it must remember, or write a monitor',
     ],
-    grade: 'thin',
+    grade: 'untested',
   },
   'rule-node-unknown': {
     message: [
       '{rule} compares {field} with {value}, which is no node;',
       'the nodes include {values}',
     ],
-    grade: 'thin',
+    grade: 'untested',
   },
   'rule-may-be-wrong': {
     message: ['{doubt}', '(this is a guess, and changes no verdict)'],
@@ -251,7 +260,7 @@ export const ruleRows = {
   },
   'rule-not-checked': {
     message: ['the rule "{title}" of {module} is not checked;', '{remedy}'],
-    grade: 'thin',
+    grade: 'untested',
   },
   'note-never-made': {
     message: ["finally reads noted('{name}'), but no client notes it;", 'check the spelling'],
@@ -284,6 +293,6 @@ export const ruleRows = {
       'the {values} of two nodes differ only under {field}, which Schism does not compare;',
       'give them a toJSON that returns what the nodes must agree on',
     ],
-    grade: 'thin',
+    grade: 'untested',
   },
 } as const satisfies Record<string, Row>;

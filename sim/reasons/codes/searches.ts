@@ -1,5 +1,5 @@
 /** The codes about a search as a whole: its budget, its bounds and its result. */
-import { MORE_RUNS } from '../remedies.ts';
+import { MORE_RUNS, SKIP } from '../remedies.ts';
 import type { Row } from '../row.ts';
 
 export const searchRows = {
@@ -30,20 +30,6 @@ export const searchRows = {
     ],
     grade: 'untested',
   },
-  'plugin-missing': {
-    message: [
-      "a strict property ran under fast-check 5 without Schism's plugin, so it has no evidence;",
-      'pass { plugins: [plugin()] } to fc.assert',
-    ],
-    grade: 'thin',
-  },
-  'violation-dropped': {
-    message: [
-      '{values} of {passed} values violated {invariants}, but the predicate let them pass;',
-      'return the result, as in (run) => run.holds(), or read run.violation if you expect one',
-    ],
-    grade: 'thin',
-  },
   'packages-slow': {
     message: [
       'each start of a node loads {packages} again, which probably takes most of the time;',
@@ -57,8 +43,9 @@ export const searchRows = {
     remedies: [
       { text: 'raise `bounds.epochs`', with: ['epochBound'] },
       { text: 'raise `bounds.requests`', with: ['requestBound'] },
+      `${SKIP} if it need not hold there`,
     ],
-    grade: 'note',
+    grade: 'untested',
     isAboutStep: true,
   },
   'time-not-modelled': {
@@ -71,9 +58,10 @@ export const searchRows = {
   'faults-not-modelled': {
     message: [
       "an exhaustive search leaves out the scenario's own faults;",
-      'run the default search too',
+      'run the default search for those,',
+      'and this one on a copy without `faults` and `random_faults`',
     ],
-    grade: 'note',
+    grade: 'if-asked',
   },
   'states-unexplored': {
     message: [
@@ -95,10 +83,10 @@ export const searchRows = {
   },
   'search-cut': {
     meaning: [
-      'A time limit ended a search early. `strict` and `requireAllRuns` forbid that.',
+      'A time limit ended a search early. `requireAllRuns` asks for all its runs.',
       'Raise the limit as the message says, or lower `runs`.',
     ],
-    grade: 'thin',
+    grade: 'if-asked',
   },
   'runs-undecided': {
     meaning: [

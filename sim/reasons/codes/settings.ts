@@ -33,6 +33,7 @@ export const settingRows = {
       },
     ],
     grade: 'untested',
+    mayBeBadLuck: true,
   },
   'requirement-undecided': {
     message: ['the check of {level} consistency reached no result in any run'],
@@ -45,6 +46,7 @@ export const settingRows = {
       { text: 'run the default search', with: ['exhaustiveSearch'] },
     ],
     grade: 'untested',
+    mayBeBadLuck: true,
   },
   'requirement-skipped': {
     message: ['{level} consistency was not checked, because `skip` names it'],
@@ -52,14 +54,15 @@ export const settingRows = {
   },
   'needs-unmet': {
     message: ['this test lacks what it needs to show the effect of {name};', 'set {keys}'],
-    grade: 'thin',
+    grade: 'untested',
+    mayBeBadLuck: true,
   },
   'rule-ignored': {
     message: [
       'the built-in protocol has no rule {names}, so it ran without that change;',
       'replace only the fields of its `paperRules`',
     ],
-    grade: 'thin',
+    grade: 'untested',
   },
   'option-doubtful': {
     message: ['options.{option}: {why}'],
@@ -126,7 +129,8 @@ export const settingRows = {
         instead: { plannedFaults: 'add a crash to the faults' },
       },
     ],
-    grade: 'thin',
+    grade: 'if-asked',
+    mayBeBadLuck: true,
   },
   'tolerance-too-high': {
     message: [
@@ -146,7 +150,8 @@ export const settingRows = {
       { text: 'raise that probability', without: ['oneNode', 'certainPartitions'] },
       { ...LONGER_RUN, without: ['oneNode'] },
     ],
-    grade: 'thin',
+    grade: 'if-asked',
+    mayBeBadLuck: true,
   },
   'key-unused': {
     message: ['`{key}` has no effect {where};', 'remove it'],

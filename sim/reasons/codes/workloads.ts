@@ -32,6 +32,7 @@ export const workloadRows = {
       STANDSTILL,
     ],
     grade: 'untested',
+    mayBeBadLuck: true,
     needsLog: true,
     variesByRun: true,
   },
@@ -52,6 +53,7 @@ export const workloadRows = {
   'no-command': {
     message: ['{machine} got no command;', 'add workload: { clients: 3 }'],
     grade: 'untested',
+    mayBeBadLuck: true,
   },
   'state-unchanged': {
     message: [
@@ -59,17 +61,20 @@ export const workloadRows = {
       'apply has to change its argument in place',
     ],
     grade: 'untested',
+    mayBeBadLuck: true,
   },
   'replicas-not-compared': {
     message: ['no two replicas applied the same command of {machine}'],
     remedies: [LONGER_RUN, FEWER_FAULTS],
     grade: 'untested',
+    mayBeBadLuck: true,
     variesByRun: true,
   },
   'history-undecided': {
     message: ['the check of {invariant} reached no result in any run'],
     remedies: [FEWER_CLIENTS, 'make `apply` deterministic'],
     grade: 'untested',
+    mayBeBadLuck: true,
   },
   'history-no-read': {
     message: ['no run had a history with a confirmed read that could be checked'],
@@ -77,7 +82,8 @@ export const workloadRows = {
       { text: 'let a client read what it has written', without: ['generatedReads'] },
       'check that reads get an answer',
     ],
-    grade: 'thin',
+    grade: 'if-asked',
+    mayBeBadLuck: true,
     needsLog: true,
   },
   'history-no-read-after-fault': {
@@ -90,6 +96,7 @@ export const workloadRows = {
       'check that the service recovers',
     ],
     grade: 'thin',
+    mayBeBadLuck: true,
   },
   'history-writes-unread': {
     message: [
@@ -99,7 +106,8 @@ export const workloadRows = {
       'check that writes are stored',
       { text: 'let a client read the same keys later', without: ['generatedReads'] },
     ],
-    grade: 'thin',
+    grade: 'if-asked',
+    mayBeBadLuck: true,
     needsLog: true,
   },
   'no-reconnect': {

@@ -39,8 +39,9 @@ test('two ids do', async () => {
 });
 
 test.each([
-  [{ invariants: [ID] }, 0],
-  [{ expect: { [ID]: 'holds' } }, 0],
+  [{}, 0],
+  [{ invariants: [ID] }, 3],
+  [{ expect: { [ID]: 'holds' } }, 3],
   [{ strict: true }, 3],
 ])('with %j the exit code is %i', async (keys, code) => {
   expect((await run({ ...ONE_ID, ...keys })).code).toBe(code);

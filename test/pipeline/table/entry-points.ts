@@ -8,7 +8,7 @@ import { expect } from 'vitest';
 import { readInputs } from '../../../sim/frontends/action/inputs.ts';
 import { reportOf } from '../../../sim/frontends/action/report.ts';
 import { testScenarios } from '../../../sim/frontends/action/scenarios.ts';
-import { verdictOf, type Verdict } from '../../../sim/pipeline/index.ts';
+import { joinedVerdict, type Verdict } from '../../../sim/pipeline/index.ts';
 import { isSoak } from '../../helpers/amount.ts';
 import {
   called,
@@ -226,11 +226,13 @@ export async function campaignOf(
     const isOwn = (file: unknown): boolean =>
       subjects.length === 1 || basename(dirname(String(file))) === basename(folder);
     const { failures, reasons, warnings = [] } = all.verdict;
-    const verdict = verdictOf({
-      failures: failures.filter((_, i) => isOwn(all.findings[i]?.scenario)),
-      reasons: reasons.filter(({ data }) => isOwn(data['scenario'])),
-      warnings: warnings.filter(({ data }) => isOwn(data['scenario'])),
-    });
+    const verdict = joinedVerdict([
+      {
+        failures: failures.filter((_, i) => isOwn(all.findings[i]?.scenario)),
+        reasons: reasons.filter(({ data }) => isOwn(data['scenario'])),
+        warnings: warnings.filter(({ data }) => isOwn(data['scenario'])),
+      },
+    ]);
     return { outcome: verdict.outcome, verdict, text, junit: readFileSync(report, 'utf8') };
   };
 }

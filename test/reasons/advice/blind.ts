@@ -1,11 +1,9 @@
 /** The advice of the codes about checks that cannot see what they are for. */
 import { echoOnlyAtFirst, impatient, kafkaListing, silentAfter } from '../examples/blind.ts';
-import { expecting, historyAndHolds, lastWrite, namingHistory } from '../examples/blind.ts';
+import { expecting, lastWrite, namingHistory } from '../examples/blind.ts';
 import { gone, type Advice } from './row.ts';
 
 export const ofBlindChecks: Advice = {
-  'history-cut-short': [gone('with run.holds()', historyAndHolds)],
-  'holds-always-false': 'names no setting',
   'values-not-run': 'names no setting',
   'node-never-replied': [
     gone('with an error as the reply', echoOnlyAtFirst("else reply({ type: 'error', code: 11 });")),

@@ -32,8 +32,6 @@ export const ofSearches: Advice = {
       },
     ),
   ],
-  'plugin-missing': 'names no setting',
-  'violation-dropped': 'names no setting',
   'packages-slow': 'names no setting',
   'violated-beyond-bounds': [
     fitting(

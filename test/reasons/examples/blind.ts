@@ -1,7 +1,7 @@
 /** Checks that run, but cannot see what they are for. Each has a twin that can. */
 import { resolve } from 'node:path';
 import * as fc from 'fast-check';
-import { plugin, scenarios, schedules, subject, type Schedule } from 'schism/property';
+import { plugin, scenarios } from 'schism/property';
 import { command } from '../../pipeline/table/results.ts';
 import { APP, RAFT, run, search, write, type Example, type Examples } from '../example.ts';
 import { simulating, thrownBy } from './entry-points.ts';
@@ -19,9 +19,6 @@ function asserting<T>(values: () => fc.Arbitrary<T>, predicate: (value: T) => un
       ),
     );
 }
-
-const brokenRuns = (): fc.Arbitrary<Schedule> =>
-  schedules(subject({ ...RAFT, mutants: ['quorum-half'] }), { batch: 8 });
 
 /** `answer` is code that calls `reply` for a request. */
 function maelstrom(flags: string, answer: string): Example {
@@ -101,11 +98,7 @@ export const expecting = (...ids: string[]): Example =>
     expect: Object.fromEntries(ids.map((id) => [id, 'violates'])),
   });
 
-export const historyAndHolds = asserting(brokenRuns, (one) => [one.history, one.holds()]);
-
 export const ofBlindChecks: Examples = {
-  'history-cut-short': asserting(brokenRuns, (one) => one.history),
-  'holds-always-false': asserting(brokenRuns, (one) => one.holds()),
   'values-not-run': asserting(
     () => scenarios({ base: { protocol: 'raft' } }),
     () => {},

@@ -1,8 +1,6 @@
 /** The codes that only one command or function gives. */
 import { resolve } from 'node:path';
-import * as fc from 'fast-check';
 import { simulate } from 'schism';
-import { plugin, schedules, subject } from 'schism/property';
 import type { Verdict } from '../../../sim/pipeline/index.ts';
 import { cli, cliProcess } from '../../cli/harness.ts';
 import { called, command, verdictIn } from '../../pipeline/table/results.ts';
@@ -84,21 +82,6 @@ const brokenCampaign: Example = async () => {
   return verdictIn(cliProcess(['campaign', 'start', file, ...BUDGET, '--json']));
 };
 
-/** These tests have fast-check 4. Version 5 passes a generator without `nextBoolean`. */
-function withoutPlugin(): void {
-  const runs = schedules(subject({ ...RAFT, strict: true }));
-  const generate = runs.generate.bind(runs);
-  runs.generate = (random, bias) =>
-    generate(new Proxy(random, { has: (all, key) => key !== 'nextBoolean' && key in all }), bias);
-  fc.sample(runs, { seed: 1, numRuns: 1 });
-}
-
-function withoutResult(): void {
-  const runs = schedules(subject({ ...RAFT, mutants: ['quorum-half'] }));
-  const property = fc.property(runs, () => {});
-  fc.assert(property, { seed: 1, numRuns: 5, plugins: [plugin({ strict: true })] });
-}
-
 export const ofEntryPoints: Examples = {
   'behind-login': trying('401', ['/orders']),
   'only-health-check': trying('422', ['--requests', 'orders.http'], {
@@ -120,8 +103,6 @@ export const ofEntryPoints: Examples = {
   ),
 
   'note-never-made': simulating({ finally: ({ noted }) => void noted('orders') }),
-  'plugin-missing': () => thrownBy(withoutPlugin),
-  'violation-dropped': () => thrownBy(withoutResult),
 
   'campaign-incomplete': interruptedCampaign,
   'no-runs': interruptedCampaign,

@@ -1,6 +1,6 @@
 /** The result of a study, and the verdict of all its points together. */
 import { addTally, coveredBy, type Covered, type Tally } from '../../../evidence/index.ts';
-import { verdictOf, type Verdict } from '../../../pipeline/index.ts';
+import { joinedVerdict, type Verdict } from '../../../pipeline/index.ts';
 import type { Summary } from './figures.ts';
 import type { OpenPoint } from './open.ts';
 import { flagsOf, type Point } from './points.ts';
@@ -63,19 +63,17 @@ export function resultOf(finished: Finished): StudyResult {
 
 /** Each message begins with its point. */
 function combined(points: readonly Counted[]): Verdict {
-  const all = <Item extends { readonly message: string }>(
-    of: (verdict: Verdict) => readonly Item[],
-  ): Item[] =>
-    points.flatMap(({ point, verdict }) =>
-      of(verdict).map((item) => ({
-        ...item,
-        message: `${flagsOf(point).join(', ')}: ${item.message}`,
-      })),
-    );
-  return verdictOf({
-    failures: all(({ failures }) => failures),
-    reasons: all(({ reasons }) => reasons),
-    warnings: all(({ warnings = [] }) => warnings),
-    isInterrupted: points.some(({ verdict }) => verdict.outcome === 'interrupted'),
+  const parts = points.map(({ point, verdict: { failures, reasons, warnings = [] } }) => {
+    const placed = <Item extends { readonly message: string }>(item: Item): Item => ({
+      ...item,
+      message: `${flagsOf(point).join(', ')}: ${item.message}`,
+    });
+    return {
+      failures: failures.map(placed),
+      reasons: reasons.map(placed),
+      warnings: warnings.map(placed),
+    };
   });
+  const isInterrupted = points.some(({ verdict }) => verdict.outcome === 'interrupted');
+  return joinedVerdict(parts, isInterrupted);
 }
