@@ -55,6 +55,7 @@ function isMet(
   }
 }
 
+/** Empty logs do not count: they are equal before anything has happened. */
 function isConverged(world: World, actor: number): boolean {
   if (actor >= 0 && undecided(world, actor) > 0) return false;
   let length = -1;
@@ -64,7 +65,7 @@ function isConverged(world: World, actor: number): boolean {
     if (undecided(world, i) > 0 || (length >= 0 && own !== length)) return false;
     length = own;
   }
-  return length >= 0;
+  return length > 0;
 }
 
 /** For a protocol without a log, uses the decided position. */

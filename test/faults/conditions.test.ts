@@ -44,6 +44,8 @@ test.each<[Condition, Fault[], number[]]>([
     [increment('n1'), increment('n1'), increment('n2'), increment('n2')],
     [42],
   ],
+  [{ type: 'converged' }, [], []],
+  [{ type: 'converged' }, [lead('n1', 1), increment('n1'), increment('n2')], [32]],
   [{ type: 'converged' }, [increment('n2'), { kind: 'pause', nodes: ['n1'] }], [22]],
   [{ type: 'converged' }, [{ kind: 'crash', nodes: ['n1', 'n2'] }], []],
 ])('%j after %j gives %j', (condition, faults, times) => {

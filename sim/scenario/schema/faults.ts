@@ -23,8 +23,8 @@ export const condition = z
       'A condition to wait for, checked after every event. leader elected [in nodes]: one of ' +
       'them leads an epoch that had no leader before; decided N [in nodes]: a node knows that ' +
       'positions up to N are decided; epoch N: a node has reached it; converged: the logs of ' +
-      'all nodes that are up are equal and decided; event N: N events have happened. ' +
-      'Write the nodes without brackets inside { … }.',
+      'all nodes that are up are equal, decided and not empty; event N: N events have ' +
+      'happened. Write the nodes without brackets inside { … }.',
     examples: [...conditionForms],
   });
 
