@@ -30,6 +30,8 @@ export interface ClusterFacts {
   readonly syncMs: number;
   /** How long a node takes for each message that it receives, in milliseconds. Default: 0. */
   readonly messageCostMs?: number;
+  /** The number of clients. Default: a few. */
+  readonly clients?: number;
   readonly failureTolerance: number;
   readonly byzantine: boolean;
   /** Whether replicas recognize a retry by its idempotency key, and how long they remember it. */

@@ -138,4 +138,4 @@ export { namedKindsOf } from './fault-model.ts';
 export { faultSubjectOf } from './key-uses.ts';
 export { hasCommonClient } from './requirements.ts';
 export { scheduledFaults } from './prepare/prepare.ts';
-export { maySaturate, toleratedExtraFaults } from './promises.ts';
+export { toleratedExtraFaults } from './promises.ts';

@@ -89,10 +89,12 @@ export function promisesOf(
 
 /** A node may receive this many messages from each node, and its clients, within one latency. */
 const BUSIEST_LINK = 20;
+/** With many clients, each of their requests may cause this many on one link. */
+const PER_CLIENT = 2;
 
 /** Queues then grow without a fault, and no timeout that is derived from the latency suffices. */
-export function maySaturate({ messageCostMs = 0, nodes, latencyMs }: ClusterFacts): boolean {
-  return BUSIEST_LINK * nodes * messageCostMs > latencyMs;
+function maySaturate({ messageCostMs = 0, nodes, latencyMs, clients = 0 }: ClusterFacts): boolean {
+  return Math.max(BUSIEST_LINK, PER_CLIENT * clients) * nodes * messageCostMs > latencyMs;
 }
 
 /** A node loses or changes what it has synced. */

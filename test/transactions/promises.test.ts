@@ -36,7 +36,7 @@ describe('promises', () => {
     [{ patience: 1 }, { cluster_config: { nodes: 1 } }, true],
     [{}, { network_assumptions: { latency_ms: 10, shape: 'heavy-tail' } }, false],
     [{}, { cluster_config: { nodes: 2, message_cost_ms: 8 } }, false],
-    [{}, { cluster_config: { nodes: 2, message_cost_ms: 0.1 } }, true],
+    [{}, { cluster_config: { nodes: 2, message_cost_ms: 0.1 } }, false],
     [{}, { cluster_config: { nodes: 1, message_cost_ms: 8 } }, true],
   ])('three-phase commit with %j and %j is atomic: %s', (options, more, isSafe) => {
     const { invariants, consistency, checked, warned } = stated(
@@ -48,6 +48,27 @@ describe('promises', () => {
     expect(consistency).toBe(isSafe ? 'linearizable' : 'nothing');
     expect(warned).toEqual(isSafe ? [] : ['patience']);
     expect(checked).toContain('transactions/atomicity');
+  });
+
+  slow('many clients make three-phase commit lose atomicity, and Schism has warned', () => {
+    const crowd = {
+      cluster_config: { nodes: 2, message_cost_ms: 0.25 },
+      workload: { clients: 300, operations: { kind: 'list-append', keys: 1000 } },
+    };
+    expect(stated('three-phase-commit', {}, crowd).warned).toEqual(['patience']);
+    const text = stringify({ protocol: 'three-phase-commit', ...crowd, duration: '800ms' });
+    expect(runText(text, '1').violation?.invariant).toBe('transactions/atomicity');
+  });
+
+  test.each([
+    [2, true],
+    [300, false],
+  ])('if messages have a cost, progress with %i clients is promised: %s', (clients, progress) => {
+    const keys = {
+      cluster_config: { nodes: 2, message_cost_ms: 0.1 },
+      workload: { clients, operations: 'list-append' },
+    };
+    expect(stated('two-phase-commit', {}, keys).progress).toBe(progress);
   });
 
   test('two-phase commit needs a deadlock policy and time for answers to make progress', () => {

@@ -1,5 +1,4 @@
 /** What two- and three-phase commit promise with given options, and which options make no sense. */
-import { maySaturate } from '../../../sim/scenario/index.ts';
 import type { ClusterFacts, OptionProblem, StatedPromises } from '../../../sim/scenario/index.ts';
 import { usualRoundTripMs } from '../entry-options.ts';
 import type { CommitOptions } from './options.ts';
@@ -34,9 +33,9 @@ export function threePhasePromises(options: CommitOptions, facts: ClusterFacts):
   return isTimely ? promises : { ...promises, atRisk: RESTS_ON_TIMING };
 }
 
-/** Resends lengthen the queue of a busy node, so no patience is sure to cover it. */
-function mayQueue(facts: ClusterFacts): boolean {
-  return facts.nodes > 1 && maySaturate(facts);
+/** Clients and resends lengthen the queue of a node, so no patience is sure to cover it. */
+function mayQueue({ nodes, messageCostMs = 0 }: ClusterFacts): boolean {
+  return nodes > 1 && messageCostMs > 0;
 }
 
 /** Otherwise the coordinator aborts attempts before their shards can answer. */
@@ -84,7 +83,7 @@ export function threePhaseWarnings(
     `network and ticks of ${options.resendMs} ms it needs at least ${least}`;
   const busy =
     'messages may queue at a busy node for longer than that, so three-phase commit may take it ' +
-    'for a failed one, and lose atomicity; lower message_cost_ms, or use two-phase-commit';
+    'for a failed one, and lose atomicity; remove message_cost_ms, or use two-phase-commit';
   const unused = 'it has no effect, because three-phase commit always asks all participants';
   return [
     ...(options.patience < least ? [{ option: 'patience', message: unsafe }] : []),

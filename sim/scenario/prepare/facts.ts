@@ -7,7 +7,7 @@ import { largestLatencyMs } from './clients.ts';
 
 export type ClusterSections = Pick<
   Scenario,
-  'cluster_config' | 'network_assumptions' | 'disk' | 'retry'
+  'cluster_config' | 'network_assumptions' | 'disk' | 'retry' | 'workload'
 >;
 
 /** Extracts the cluster properties from which default options are derived. */
@@ -25,6 +25,7 @@ function factsIn(scenario: ClusterSections): ClusterFacts {
     longestLatencyMs: longestLatencyMs(scenario),
     syncMs: scenario.disk.sync_ms,
     ...(cluster.message_cost_ms !== undefined && { messageCostMs: cluster.message_cost_ms }),
+    ...(scenario.workload !== undefined && { clients: scenario.workload.clients }),
     failureTolerance: cluster.failure_tolerance ?? Math.floor((cluster.nodes - 1) / divisor),
     byzantine,
     deduplicate: retry.idempotency.required,
@@ -51,7 +52,7 @@ export const USUAL_FACTS: ClusterFacts = {
 
 /** The facts of a scenario that is still being checked, whose invalid sections are missing. */
 export function knownFacts(sections: Partial<ClusterSections>): ClusterFacts {
-  const { cluster_config, network_assumptions, disk, retry } = sections;
+  const { cluster_config, network_assumptions, disk, retry, workload } = sections;
   if (!cluster_config || !network_assumptions || !disk || !retry) return USUAL_FACTS;
-  return factsIn({ cluster_config, network_assumptions, disk, retry });
+  return factsIn({ cluster_config, network_assumptions, disk, retry, workload });
 }
