@@ -6,6 +6,7 @@ export { NOT_STORED, notStored, suspicionsOf, type Suspecting } from './not-stor
 export { ask, hooksOf, type Hooks } from './hooks.ts';
 export { LOCK_FIELDS, locks, locksOf } from './locks/index.ts';
 export { diskOf, hasLostSyncedData, nodeIdOf } from './nodes.ts';
+export { Paced, type Shipping } from './paced.ts';
 export { Positions } from './positions.ts';
 export { ProgressMonitor, timeoutsMs, type Mark, type Progress } from './progress.ts';
 export { areConnected, isSplit, reaches } from './history/index.ts';

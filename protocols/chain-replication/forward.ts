@@ -1,5 +1,6 @@
 /** §2: updates flow down the chain in order and without gaps. Acknowledgements flow back up. */
 import type { NodeId, WriteToken } from '../../sim/engine/index.ts';
+import { earnAppends, mayAppend, mayGoBack } from '../common/index.ts';
 import type { ChainEffects, Entry, Forward, Gap, Stored } from './messages.ts';
 import type { ChainRules } from './rules.ts';
 import { isHead, isTail, masterOf, predecessorOf, successorOf, type ChainState } from './state.ts';
@@ -65,7 +66,7 @@ export function onStored(
   effects: ChainEffects,
 ): void {
   if (rules.isFenced(epoch, state.configuration.epoch) || from !== successorOf(state)) return;
-  state.match = Math.max(state.match, index);
+  const isProgress = noteMatch(state, index);
   state.next = Math.max(state.next, index + 1);
   if (from === state.configuration.joining) {
     handOver(rules, state, effects);
@@ -73,7 +74,16 @@ export function onStored(
     applyStable(rules, state, stable, effects);
     sendUp(state, effects);
   }
-  forwardUnsent(state, effects);
+  if (state.next > state.log.lastIndex) return;
+  if (isProgress || mayAppend((state.pacing ??= {}))) send(state, state.next, effects);
+}
+
+/** Records how much the successor has, and returns whether that is more than before. */
+function noteMatch(state: ChainState, index: number): boolean {
+  if (index <= state.match) return false;
+  if (state.pacing) earnAppends(state.pacing, index - state.match);
+  state.match = index;
+  return true;
 }
 
 /** The successor's history is a prefix of this one, so resend from where it ends. */
@@ -85,7 +95,8 @@ export function onGap(
   effects: ChainEffects,
 ): void {
   if (rules.isFenced(epoch, state.configuration.epoch) || from !== successorOf(state)) return;
-  state.match = Math.max(state.match, index);
+  noteMatch(state, index);
+  if (!mayGoBack((state.pacing ??= {}), state.match + 1)) return;
   state.next = state.match + 1;
   forwardUnsent(state, effects);
 }

@@ -3,7 +3,7 @@
  * The paper assumes a replicated master that never fails. Here it is one node with a disk, and the
  * chain cannot change while it is down.
  */
-import { placeIn } from '../common/index.ts';
+import { earnProbe, placeIn } from '../common/index.ts';
 import type { NodeId } from '../../sim/engine/index.ts';
 import {
   advanceStableIndex,
@@ -35,6 +35,7 @@ export function begin(state: ChainState, effects: ChainEffects): void {
 export function onAliveTimer(rules: ChainRules, state: ChainState, effects: ChainEffects): void {
   const { epoch } = state.configuration;
   effects.send(masterOf(state.nodes), { type: 'Alive', epoch });
+  if (state.pacing) earnProbe(state.pacing);
   resendUnacknowledged(state, effects);
   if (state.handingOver) announceHandOver(state, effects);
   drainForJoiner(rules, state, effects);
@@ -126,6 +127,7 @@ export function onConfigure(
   }
   state.match = 0;
   state.next = state.log.lastIndex + 1;
+  if (state.pacing) delete state.pacing;
   effects.persist();
   if (chain[0] === state.self) effects.log({ event: 'leader_elected', term: epoch });
   if (!wasHead && isHead(state))

@@ -1,10 +1,35 @@
 /** The mutants of chain replication: one deliberate, documented bug each. */
+import type { NodeId } from '../../sim/engine/index.ts';
 import { withMutants, type RuleMutant } from '../common/index.ts';
 import { chainReplication, type ChainReplication } from './index.ts';
+import type { ChainEffects } from './messages.ts';
 import { paperRules, type ChainRules } from './rules.ts';
+import type { ChainState } from './state.ts';
 
 const SURVIVES = 'chain-replication/acknowledged-survives';
 const PROPAGATION = 'chain-replication/update-propagation';
+
+const MULTIPLY = 'chain-resends-multiply';
+
+/** Forgets what earlier replies have caused, so that no limit is ever reached. */
+function resendingAlways(original: ChainReplication): ChainReplication {
+  const { onMessage } = original;
+  const unpaced =
+    <Message>(handle: Handler<Message>): Handler<Message> =>
+    (state, from, message, effects) => {
+      state.pacing = {};
+      handle(state, from, message, effects);
+    };
+  const [Gap, Stored] = [unpaced(onMessage.Gap), unpaced(onMessage.Stored)];
+  return { ...original, onMessage: { ...onMessage, Gap, Stored } };
+}
+
+type Handler<Message> = (
+  state: ChainState,
+  from: NodeId,
+  message: Message,
+  effects: ChainEffects,
+) => void;
 
 export const chainMutants: readonly RuleMutant<ChainRules>[] = [
   {
@@ -83,9 +108,31 @@ export const chainMutants: readonly RuleMutant<ChainRules>[] = [
     sources: ['Schism 0.12.0'],
     rules: { drainsForJoiner: false },
   },
+  {
+    id: MULTIPLY,
+    description:
+      'A server sends updates for every copy of a reply, so duplicates multiply while its ' +
+      'successor catches up.',
+    violates: ['chain-replication/bounded-resends'],
+    needs: ['clients', 'duplicate'],
+    minNodes: 3,
+    deep: true,
+    sources: ['Schism 0.14.0'],
+    rules: {},
+    script: {
+      nodes: 3,
+      steps: [
+        'request n1 put x 1',
+        'request n1 put x 2',
+        'deliver n2<-n1 Forward prev=1',
+        ...Array.from({ length: 130 }, () => ['duplicate n1<-n2 Gap', 'deliver n1<-n2 Gap']).flat(),
+      ],
+    },
+  },
 ];
 
 /** The protocol with the given mutants applied. Every id must exist. */
 export function mutatedChain(ids: readonly string[]): ChainReplication {
-  return chainReplication(withMutants(paperRules, chainMutants, ids));
+  const protocol = chainReplication(withMutants(paperRules, chainMutants, ids));
+  return ids.includes(MULTIPLY) ? resendingAlways(protocol) : protocol;
 }

@@ -1,6 +1,6 @@
 /** A node's state, and its position in the chain. */
 import type { NodeId, RequestId, WriteToken } from '../../sim/engine/index.ts';
-import { placeIn, type Log, type Machine } from '../common/index.ts';
+import { placeIn, type Log, type Machine, type Pacing } from '../common/index.ts';
 import type { Configuration, Entry } from './messages.ts';
 import type { ChainOptions } from './options.ts';
 
@@ -31,6 +31,8 @@ export interface ChainState {
   match: number;
   /** The next log index to send to the successor. */
   next: number;
+  /** What has been sent to the successor for replies without progress. Absent before the first. */
+  pacing?: Pacing;
   reads: PendingRead[];
   /** Set while the tail acknowledges no further update, so that the joining server catches up. */
   isDraining?: true;

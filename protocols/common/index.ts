@@ -17,6 +17,7 @@ export {
 export { Log, type LogCursor, type LogEntry } from './log.ts';
 export { LoopbackEffects, withLoopback } from './loopback.ts';
 export { mutantsById, withMutants, type RuleMutant, type RulesOf } from './mutant.ts';
+export { earnAppends, earnProbe, mayAppend, mayGoBack, mayProbe, type Pacing } from './pacing.ts';
 export { FEW_NODES, placeIn } from './places.ts';
 export { nthLargest } from './quorum.ts';
 export { noteReached, reachedBy } from './ranking.ts';

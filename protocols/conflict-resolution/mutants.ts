@@ -9,6 +9,7 @@ import { replicatedTypes, type TypeName } from './types/index.ts';
 import { gCounter } from './types/counters.ts';
 import { dotOf, storeOf, type DotStore } from './types/dots.ts';
 import type { LwwState } from './types/lww-register.ts';
+import { mvRegister } from './types/mv-register.ts';
 import { orSet } from './types/or-set.ts';
 import type { ReplicatedType } from './types/type.ts';
 import { versionVectors } from './types/version-vector.ts';
@@ -68,6 +69,12 @@ const removingUnseen: ReplicatedType<DotStore> = {
     const next = Object.entries(state.context.vector).map(([node, seen]) => dotOf(node, seen + 1));
     return storeOf({}, [...Object.keys(state.dots), ...next, dotOf(stamp.node, stamp.counter)]);
   },
+};
+
+/** A read returns only the dots of the current siblings. */
+const forgettingPast: ReplicatedType<DotStore> = {
+  ...mvRegister,
+  contextOf: ({ dots }) => storeOf({}, Object.keys(dots)).context,
 };
 
 export const conflictMutants: readonly ConflictMutant[] = [
@@ -250,6 +257,25 @@ export const conflictMutants: readonly ConflictMutant[] = [
     type: 'mv-register',
     rules: {},
     script: { nodes: 2, clients: 1, options: { type: 'mv-register' }, steps: ['run 1s'] },
+  },
+  {
+    id: 'context-lacks-its-past',
+    description:
+      'The context of a read has only the current siblings. A write at a replica that still has ' +
+      'an older value keeps that beside the one that has overwritten it.',
+    violates: ['conflict-resolution/read-is-replaced'],
+    needs: ['clients', 'partition'],
+    minNodes: 2,
+    deep: true,
+    sources: ['Schism 0.14.0', 'Preguiça et al., PODC 2012'],
+    type: 'mv-register',
+    rules: { types: { ...replicatedTypes, 'mv-register': forgettingPast } },
+    script: {
+      nodes: 2,
+      clients: 1,
+      options: { type: 'mv-register' },
+      steps: ['run 500ms', 'partition n1 | n2', 'run 3s'],
+    },
   },
 ];
 

@@ -1,4 +1,5 @@
 /** Registers Raft for scenarios: its options, invariants and mutants. */
+import { promotesLearner, snapshotSuffices } from './invariants/catching-up.ts';
 import { countingWarnings } from './invariants/counting.ts';
 import { internal, raftInvariants } from './invariants/index.ts';
 import { boundedProbes } from './invariants/probes.ts';
@@ -32,7 +33,7 @@ export const raftEntry: ProtocolEntry = {
   consistency: 'linearizable',
   weakenedBy: ['reads'],
   promises: raftPromises,
-  invariants: [...raftInvariants, ...countingWarnings],
+  invariants: [...raftInvariants, ...countingWarnings, promotesLearner, snapshotSuffices],
   unpromised: [redirectExpires, boundedProbes],
   promisesProgress: true,
   internal: internal.map(({ id }) => id),

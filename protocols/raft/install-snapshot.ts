@@ -1,13 +1,12 @@
 /** InstallSnapshot RPC: extended Raft paper §7, Figure 13. */
 import { deepFreeze, type NodeId } from '../../sim/engine/index.ts';
-import { noteReached, Machine, type MachineSnapshot } from '../common/index.ts';
+import { earnAppends, noteReached, Machine, type MachineSnapshot } from '../common/index.ts';
 import type { InstallSnapshot, InstallSnapshotReply, RaftEffects } from './messages.ts';
 import * as notes from './notes.ts';
 import { baseConfiguration, followSnapshot } from './membership/log.ts';
 import { ensureFlow, probeFrom } from './flow.ts';
 import { followLeader } from './append-entries.ts';
-import { mayFollowUp } from './probes.ts';
-import { sendAppendEntries } from './replication.ts';
+import { mayFollowUp, sendAppendEntries } from './replication.ts';
 import type { RaftRules } from './rules.ts';
 import { sendSnapshot } from './snapshot.ts';
 import { noteTruncation, noteWrite, waitForDisk } from './storage.ts';
@@ -123,6 +122,7 @@ export function onInstallSnapshotReply(
     progress.snapshot = null;
     progress.matchIndex = Math.max(progress.matchIndex, message.lastIncludedIndex);
     noteReached(state.progress, from, progress.matchIndex);
+    earnAppends(progress, progress.matchIndex - before);
     progress.nextIndex = Math.max(progress.nextIndex, progress.matchIndex + 1);
     const flow = ensureFlow(progress, optionsOf(state));
     if (flow !== null) probeFrom(progress, flow, progress.matchIndex + 1);

@@ -1,4 +1,5 @@
 /** Log replication: extended Raft paper §5.3. */
+import { earnAppends, earnProbe, mayAppend, mayGoBack, mayProbe } from '../common/index.ts';
 import { noteReached } from '../common/index.ts';
 import type { NodeId } from '../../sim/engine/index.ts';
 import { advanceCommitIndex } from './commitment.ts';
@@ -14,7 +15,6 @@ import {
 } from './flow.ts';
 import { followLog } from './membership/log.ts';
 import type { AppendEntries, AppendEntriesReply, Entry, RaftEffects } from './messages.ts';
-import { earnAppends, earnProbe, mayFollowUp } from './probes.ts';
 import { beginRound, attachRound, recordRoundReply } from './rounds.ts';
 import type { RaftRules } from './rules.ts';
 import { sendSnapshot } from './snapshot.ts';
@@ -192,7 +192,7 @@ function onSuccess(
   const flow = ensureFlow(progress, optionsOf(state));
   if (progress.matchIndex > before) {
     progress.snapshot = null;
-    earnAppends(progress, before);
+    earnAppends(progress, progress.matchIndex - before);
     if (flow !== null) noteMatch(progress, flow);
     // Most acknowledgements arrive after the entry is already committed.
     if (progress.matchIndex > state.commitIndex) advanceCommitIndex(rules, state, effects);
@@ -215,6 +215,12 @@ function onSuccess(
   }
 }
 
+/** Whether an acknowledgement may cause another message. `before` is the matchIndex before it. */
+export function mayFollowUp(progress: Progress, before: number, hasUnsent: boolean): boolean {
+  if (progress.matchIndex > before) return true;
+  return hasUnsent && progress.snapshot === null ? mayAppend(progress) : mayProbe(progress);
+}
+
 function onRefusal(
   rules: RaftRules,
   state: RaftState,
@@ -228,6 +234,7 @@ function onRefusal(
   const next = rules.nextAfterRefusal(state, progress, reply);
   // While a snapshot is being sent, rejections refer to requests that it makes obsolete.
   if (next >= progress.nextIndex || progress.snapshot !== null) return;
+  if (!mayGoBack(progress, next)) return;
   progress.nextIndex = next;
   if (flow !== null) probeFrom(progress, flow, next);
   sendAppendEntries(rules, state, from, effects);

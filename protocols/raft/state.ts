@@ -1,6 +1,6 @@
 /** The "State" box of Figure 2, and a few shared helpers. */
 import type { NodeId, RequestId } from '../../sim/engine/index.ts';
-import type { Log, Machine, MachineSnapshot } from '../common/index.ts';
+import type { Log, Machine, MachineSnapshot, Pacing } from '../common/index.ts';
 import {
   electorateOf,
   type Configuration,
@@ -12,17 +12,15 @@ import type { SparseOptions } from './options.ts';
 type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
 /** What a leader knows of one server. */
-export interface Progress {
+export interface Progress extends Pacing {
   nextIndex: number;
   /** Call `noteReached` after changing it. */
   matchIndex: number;
   /** Whether the server has responded since the last CheckQuorum check. */
   active: boolean;
   snapshot: Outgoing | null;
-  /** The probes that heartbeats have yet to earn; see probes.ts. Absent before the first. */
-  probes?: number;
-  /** The same for messages with entries, which acknowledged entries earn. */
-  appends?: number;
+  /** Set from the start of a snapshot until a compaction finds that the server lacks nothing. */
+  isCatchingUp?: true;
   /** With flow control only. */
   flow?: Flow;
 }

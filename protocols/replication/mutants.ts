@@ -10,6 +10,7 @@ const ONE_PRIMARY = 'replication/one-primary-an-epoch';
 const SAME_LOG = 'replication/same-log';
 
 const AWAITS_QUIET = 'fallback-awaits-quiet';
+const MULTIPLY = 'backup-refusals-multiply';
 
 /** Makes every round of a lone primary look too slow, so that only the whole log counts. */
 function awaitingQuiet(original: Replication): Replication {
@@ -33,6 +34,16 @@ function awaitingQuiet(original: Replication): Replication {
     onRequest: wrap(original.onRequest.bind(original)),
     ...(original.onPersisted && { onPersisted: wrap(original.onPersisted.bind(original)) }),
   };
+}
+
+/** Takes every refusal for the first one. */
+function resendingAlways(original: Replication): Replication {
+  const { onMessage } = original;
+  const Missing: typeof onMessage.Missing = (state, from, message, effects) => {
+    delete state.progress[from]?.backedTo;
+    onMessage.Missing(state, from, message, effects);
+  };
+  return { ...original, onMessage: { ...onMessage, Missing } };
 }
 
 /** Writes that follow each other within a round trip. */
@@ -178,10 +189,35 @@ export const replicationMutants: readonly RuleMutant<AllRules>[] = [
       steps: ['request n1 put x 0', 'fire n1 fallback', ...steadyWrites(30)],
     },
   },
+  {
+    id: MULTIPLY,
+    description:
+      'A primary resends entries for every copy of a refusal, so duplicates multiply once for ' +
+      'each entry in which the logs differ.',
+    violates: ['replication/bounded-resends'],
+    needs: ['clients', 'duplicate'],
+    minNodes: 2,
+    deep: true,
+    sources: ['Schism 0.14.0'],
+    rules: {},
+    script: {
+      nodes: 2,
+      steps: [
+        'request n1 put x 1',
+        'request n1 put x 2',
+        'deliver n2<-n1 Replicate prev=1/1',
+        ...Array.from({ length: 130 }, () => [
+          'duplicate n1<-n2 Missing',
+          'deliver n1<-n2 Missing',
+        ]).flat(),
+      ],
+    },
+  },
 ];
 
 /** The protocol with the given mutants applied. Every id must exist. */
 export function mutatedReplication(ids: readonly string[]): Replication {
-  const protocol = switchedReplication(withMutants<AllRules>(paperRules, replicationMutants, ids));
+  const ruled = switchedReplication(withMutants<AllRules>(paperRules, replicationMutants, ids));
+  const protocol = ids.includes(MULTIPLY) ? resendingAlways(ruled) : ruled;
   return ids.includes(AWAITS_QUIET) ? awaitingQuiet(protocol) : protocol;
 }

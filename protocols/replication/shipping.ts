@@ -2,7 +2,7 @@
  * Shipping the log from the primary to its backups, in order and without gaps. The shared `Log`
  * class calls an epoch a term, so `entry.term` and `log.termAt` are epochs here.
  */
-import { noteReached } from '../common/index.ts';
+import { earnAppends, earnProbe, mayAppend, mayGoBack, noteReached } from '../common/index.ts';
 import type { NodeId, WriteToken } from '../../sim/engine/index.ts';
 import { advanceCommitIndex, apply, rewind } from './commit.ts';
 import type { Acknowledge, Entry, Missing, Replicate, ReplicationEffects } from './messages.ts';
@@ -48,8 +48,9 @@ export function onHeartbeatTimer(
   effects: ReplicationEffects,
 ): void {
   if (state.role !== 'primary') return;
-  for (const [node, { match }] of Object.entries(state.progress)) {
-    send(state, node, match + 1, effects);
+  for (const [node, progress] of Object.entries(state.progress)) {
+    earnProbe(progress);
+    send(state, node, progress.match + 1, effects);
   }
   effects.setTimer('heartbeat', state.options.heartbeatMs, state.options.heartbeatMs);
   const needed = rules.awaited(state.options, state.nodes.length);
@@ -112,11 +113,14 @@ export function onAcknowledge(
 ): void {
   const progress = progressOf(state, from, epoch);
   if (progress === null) return;
+  const gained = index - progress.match;
+  earnAppends(progress, gained);
   progress.match = Math.max(progress.match, index);
   noteReached(state.progress, from, progress.match);
   progress.next = Math.max(progress.next, index + 1);
   advanceCommitIndex(rules, state, effects);
-  if (progress.next <= state.log.lastIndex) send(state, from, progress.next, effects);
+  if (progress.next > state.log.lastIndex) return;
+  if (gained > 0 || mayAppend(progress)) send(state, from, progress.next, effects);
 }
 
 /**
@@ -131,8 +135,10 @@ export function onMissing(
 ): void {
   const progress = progressOf(state, from, epoch);
   if (progress === null) return;
-  progress.next = Math.max(progress.match, lastIndex) + 1;
-  send(state, from, progress.next, effects);
+  const next = Math.max(progress.match, lastIndex) + 1;
+  if (!mayGoBack(progress, next)) return;
+  progress.next = next;
+  send(state, from, next, effects);
 }
 
 /**

@@ -1,11 +1,11 @@
 /** A replica's state. */
 import type { NodeId, WriteToken } from '../../sim/engine/index.ts';
-import { Machine, type Log } from '../common/index.ts';
+import { Machine, type Log, type Pacing } from '../common/index.ts';
 import type { Entry, Promised, ReplicationEffects, Waiting } from './messages.ts';
 import type { ReplicationOptions } from './options.ts';
 
 /** What a primary knows about a backup's log. */
-interface Progress {
+interface Progress extends Pacing {
   /** The backup's disk has everything up to here. */
   match: number;
   /** The next entry to send. */

@@ -20,27 +20,27 @@ schedule:
   - deliver n1<-n2 AppendEntriesReply
   - deliver n3<-n1 AppendEntries
   - deliver n1<-n3 AppendEntriesReply
-  - deliver n3<-n1 InstallSnapshot term=1 last=2/1 offset=0 done
+  - deliver n3<-n1 AppendEntries term=1 prev=1/1 +1 commit=2
   - deliver n3<-n1 InstallSnapshot
 after_schedule: stop
-shows: [install-snapshot, install-snapshot]
+shows: [install-snapshot]
 expect: { raft/monotonic-commit-index: violates }
 lesson:
   title: 'A snapshot from the past'
-  summary: 'Two snapshots reach a follower in the wrong order.'
+  summary: 'A snapshot reaches a follower after newer entries.'
   level: deep
   time: 3m
   needs: [lessons/learner-counted]
   hide: [indexes]
   rule: 'A server ignores a snapshot that is not newer than what it has committed.'
   question: >
-    Now the older snapshot arrives. In correct Raft, how far does the data of n3 reach afterwards?
+    Now the delayed snapshot arrives. In correct Raft, how far does the data of n3 reach afterwards?
   choices:
     - 'Up to index 0'
     - 'Up to index 1'
     - 'Up to index 2'
   answer: 3
-  hint: 'Does the older snapshot have anything that n3 lacks?'
+  hint: 'Does the snapshot have anything that n3 lacks?'
   beats:
     - when: event 2
       say: >
@@ -56,31 +56,31 @@ lesson:
       focus: [n3]
     - when: event 12
       say: >
-        n1 has committed x=1 at index 2, and sends a newer snapshot.
+        An earlier message has brought n3 index 1. So n1 sends it x=1, which is committed at index 2.
       focus: [n1]
     - when: event 13
       say: >
-        The newer snapshot arrives first, and n3 installs it.
+        That entry arrives before the snapshot, and n3 commits it.
       focus: [n3]
       pause: true
       ask: true
     - when: event 14
       say: >
-        This n3 installs the older snapshot too. It falls back to index 1, and forgets x=1.
+        This n3 installs the delayed snapshot. It falls back to index 1, and forgets x=1.
       focus: [n3]
     - when: event 13
       restored: true
       say: >
-        Back to the older snapshot. It ends at index 1, and n3 has committed index 2.
+        Back to the delayed snapshot. It ends at index 1, and n3 has committed index 2.
       focus: [n3]
     - when: event 14
       say: >
         n3 ignores it, and keeps x=1.
       focus: [n3]
   try:
-    - say: 'Keep the bug, but let the snapshots arrive in order. Does n3 fall back?'
-      replace: 'InstallSnapshot term=1 last=2/1'
-      by: 'InstallSnapshot term=1 last=1/1'
+    - say: 'Keep the bug, but let no newer entry overtake the snapshot. Does n3 fall back?'
+      replace: 'deliver n3<-n1 AppendEntries term=1 prev=1/1 +1 commit=2'
+      by: 'drop n3<-n1 AppendEntries term=1 prev=1/1 +1 commit=2'
       shows: 'No. Only a network that reorders messages shows this bug.'
   source:
     - 'Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm (extended version), §7'

@@ -4,7 +4,7 @@ description: >
   n4 joins a cluster of three that already has a long log. As a voter it would count immediately,
   and if another server failed, commits would stall until n4 had the whole log. So it joins as a
   learner (dissertation §4.2.1). An early request to promote it is rejected. Two seconds later, n4
-  has all committed entries and becomes the fourth voter.
+  has caught up and becomes the fourth voter.
 protocol: raft
 options: { members: [n1, n2, n3], max_entries: 4 }
 cluster_config: { nodes: 4 }

@@ -2,7 +2,8 @@
 import type { Answer, EventRecord, FaultAction, Payload, PendingEvent } from './event.ts';
 import type { ClientsConfig } from './nodes/clients.ts';
 import type { Note } from './notes.ts';
-import type { AnyProtocol, Completion, LogEvent, NodeId, Plain, Signature } from './protocol.ts';
+import type { AnyProtocol, Command, Completion, LogEvent, NodeId, Plain } from './protocol.ts';
+import type { Signature } from './protocol.ts';
 
 /** Whether a node runs, is paused, or has crashed. */
 export type NodeStatus = 'up' | 'paused' | 'down';
@@ -29,7 +30,13 @@ export interface NodeView {
   /** Equals `eventIndex` if the node has begun a write in this event. */
   readonly wroteAt?: number | undefined;
   /** Its answers to a scenario's own requests, in the last event that had any. */
-  readonly scriptAnswers?: readonly (Answer & { readonly event: number })[] | undefined;
+  readonly scriptAnswers?: readonly ScriptAnswer[] | undefined;
+}
+
+interface ScriptAnswer extends Answer {
+  readonly event: number;
+  /** Absent if the node has kept only the id of the request. */
+  readonly command?: Command | undefined;
 }
 
 /** The cluster, as a monitor reads it after each event. */

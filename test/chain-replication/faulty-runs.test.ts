@@ -55,8 +55,13 @@ const rough: readonly Fault[] = [
 
 const SEEDS = 30;
 
-/** These need a quick restart, a removed tail or load: see traces/ and promises.test.ts. */
-const rare = ['chain-forward-before-fsync', 'chain-read-unconfirmed', 'chain-join-awaits-quiet'];
+/** These need a restart, a removed tail or load: see traces/, promises.test.ts and test/common. */
+const rare = [
+  'chain-forward-before-fsync',
+  'chain-read-unconfirmed',
+  'chain-join-awaits-quiet',
+  'chain-resends-multiply',
+];
 const hunted = chainMutants.filter(({ id }) => !rare.includes(id));
 
 describe(`within ${SEEDS} seeds`, () => {

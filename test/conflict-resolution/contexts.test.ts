@@ -60,6 +60,22 @@ describe.each(['mv-register', 'version-vectors'])('a write of %s', (type) => {
   });
 });
 
+test('a write of mv-register replaces what the values that it has read had replaced', () => {
+  const scenario = {
+    protocol: 'conflict-resolution',
+    options: { type: 'mv-register' },
+    cluster_config: { nodes: 3 },
+    workload: { clients: 1, operations: { kind: 'register', reads: 0.5 } },
+    invariants: [...invariants, 'conflict-resolution/unseen-stays'],
+    // The client reaches all three.
+    faults: [{ at: '2s', partition: [['n1'], ['n2'], ['n3']], for: '3s' }],
+    duration: '5s',
+  };
+  expect(played(scenario).violation).toBeNull();
+  const { violation } = played({ ...scenario, mutants: ['context-lacks-its-past'] });
+  expect(violation?.message).toMatch(/who had read it or one that replaced it/);
+});
+
 test('the checks of writes let a walk go on after a write (seed 1)', async () => {
   const input = JSON.stringify({
     protocol: 'conflict-resolution',

@@ -1,5 +1,5 @@
-/** Acknowledgements that show no progress cause no flood. All runs use seed 1. */
-import { expect } from 'vitest';
+/** Replies that show no progress cause no flood. All runs use seed 1. */
+import { expect, test } from 'vitest';
 import { subject } from '../../sim/load/run/index.ts';
 import { runScenario, type ScenarioRun } from '../../sim/trace/run-scenario.ts';
 import { slow } from '../helpers/slow.ts';
@@ -39,6 +39,24 @@ slow.each([
   const checked = { ...scenario, invariants: [PROBES] };
   expect(runOf(checked).violation).toBeNull();
   expect(runOf({ ...checked, mutants: ['probes-multiply'] }).violation?.invariant).toBe(PROBES);
+});
+
+test.each([14, 40])('duplicated refusals do not multiply over %i differing terms', (terms) => {
+  const own = Array.from({ length: terms }, (_, i) => i + 1);
+  const later = own.map(() => terms + 1);
+  const scenario = {
+    network_assumptions: { duplicate: 0.5 },
+    workload: { clients: 0 },
+    initial: { n1: later, n2: later, n3: own },
+    schedule: ['expire n1 election'],
+    invariants: [PROBES],
+    duration: '1500ms',
+  };
+  const { violation, events, world } = runOf(scenario);
+  expect(violation).toBeNull();
+  expect(events).toBeLessThan(1500);
+  expect(world.protocol.observe(world.nodes[2]?.state as object).decided).toBe(terms + 1);
+  expect(runOf({ ...scenario, mutants: ['refusals-multiply'] }).violation?.invariant).toBe(PROBES);
 });
 
 slow.each(['raft', 'commit-over-raft'])(

@@ -13,10 +13,15 @@ const files = readdirSync(folder).map((name) => ({
 }));
 
 /**
- * Conversations do not show timer durations, never wait ten seconds, and have neither a steady load
- * nor a client that waits for a response.
+ * Conversations do not show timer durations, never wait ten seconds, and have no steady load, no
+ * flood of duplicates and no client that waits for a response.
  */
-const untold = ['semisync-timeout-fallback', 'network-error-as-success', 'fallback-awaits-quiet'];
+const untold = [
+  'semisync-timeout-fallback',
+  'network-error-as-success',
+  'fallback-awaits-quiet',
+  'backup-refusals-multiply',
+];
 
 test.each(replicationMutants.filter(({ id }) => !untold.includes(id)))(
   'the mutant $id changes at least one conversation',

@@ -54,7 +54,7 @@ export const promises: Readonly<Record<string, readonly Promised[]>> = {
     ends(/n3 follower t5 \[no-op t2, x=1, no-op t4\].* n5 candidate t5/, /n5 leader t5/),
   ],
   'learner-counted': [ends(/n3 leader t2 voted n3 \[no-op t1✓, learn n4, .* holds$/)],
-  'snapshot-from-the-past': [ends(/n3 follower t1 \[snapshot 2\] \| holds$/)],
+  'snapshot-from-the-past': [ends(/n3 follower t1 \[snapshot 1\] \| holds$/)],
   'membership-one-step': [ends(/n2 candidate t2 .* n4 leader t2 .* holds$/, /n2 leader/)],
   'membership-joint': [ends(/n2 leader t2 .* n4 leader t2 .* raft\/election-safety/)],
   'three-phase-commit-partition': [ends(/committed.*committed\] \| n3 down/, /aborted/)],

@@ -1,6 +1,7 @@
 /** The invariants of chain replication. Client-visible checks are in `invariants/history`. */
 import type { Invariant } from '../../../sim/engine/index.ts';
 import { acknowledgedSurvives } from '../../../invariants/index.ts';
+import { boundedResends } from './resends.ts';
 import { stateOf, tailOf } from './servers.ts';
 import { updatePropagation } from './update-propagation.ts';
 
@@ -23,4 +24,4 @@ const survives = acknowledgedSurvives(
 );
 
 /** In checking order. The first violation ends the run. */
-export const chainInvariants: readonly Invariant[] = [updatePropagation, survives];
+export const chainInvariants: readonly Invariant[] = [updatePropagation, survives, boundedResends];

@@ -3,10 +3,9 @@ import type { Finding, Invariant, Monitor, Plain, WorldView } from '../../../sim
 import type { Item } from '../messages.ts';
 import type { ConflictOptions } from '../options.ts';
 import type { ConflictState } from '../state.ts';
-import type { Vector } from '../vectors.ts';
 import type { Table } from '../../common/index.ts';
-import { includes, stateOf } from './replicas.ts';
-import { hasHistory, ReadItems, siblings } from './siblings.ts';
+import { stateOf } from './replicas.ts';
+import { hasHistory, isInPast, pastOf, ReadItems, siblings } from './siblings.ts';
 import { nodeIdOf } from '../../../invariants/index.ts';
 
 export const ownWriteWins: Invariant = {
@@ -18,14 +17,14 @@ export const ownWriteWins: Invariant = {
 
 export const unseenStays: Invariant = {
   id: 'conflict-resolution/unseen-stays',
-  title: 'a write replaces only the siblings that its client had read or written',
+  title: 'a write replaces only the siblings that its client had read or written, and their past',
   source: 'Preguiça et al., PODC 2012 (dotted version vectors)',
   create: (world) => new OwnWrites(world, { hasRival: hasSiblings, problem: lostUnseen }),
 };
 
 export const readIsReplaced: Invariant = {
   id: 'conflict-resolution/read-is-replaced',
-  title: "a write replaces the siblings of its client's last confirmed read, and no unread one",
+  title: 'a write replaces what its client last read, and the versions before it, and no others',
   source: 'DeCandia et al. 2007, §4.4 (the context)',
   isAddition: true,
   create: (world) =>
@@ -169,39 +168,35 @@ function lostToSeen({ key, client, item }: Written, self: string, type: string):
 /** For a client without a context of its own, the replica says what it has read. */
 function lostUnseen(written: Written, _self: string, type: string): string | null {
   const { kept, carriesContext } = written;
-  return lostBeyond(carriesContext ? readContext(written, type) : kept, written, type);
+  return lostBeyond(carriesContext ? pastsOf(written, type) : [kept], written, type);
 }
 
 function differsFromRead(written: Written, _self: string, type: string): string | null {
-  const { key, client, item, answers } = written;
-  const isIn = (one: Item | undefined, id: string): boolean =>
-    siblings(type, one).some((other) => other.id === id);
-  const stays = siblings(type, answers[0]).find(
-    ({ id }) => isIn(item, id) && answers.every((answer) => isIn(answer, id)),
+  const { key, client, item } = written;
+  const pasts = pastsOf(written, type);
+  const stays = siblings(type, item).find(
+    (sibling) => pasts.length > 0 && pasts.every((past) => isInPast(past, sibling)),
   );
-  if (stays === undefined) return lostBeyond(readContext(written, type), written, type);
-  return `keeps a version of ${key} (${stays.id}) after a write by ${client}, who had read it`;
+  if (stays === undefined) return lostBeyond(pasts, written, type);
+  return (
+    `keeps a version of ${key} (${stays.id}) after a write by ${client}, ` +
+    'who had read it or one that replaced it'
+  );
 }
 
-/** The context that covers every sibling which the client may have read. */
-function readContext({ answers }: Written, type: string): Plain {
-  const read = answers.flatMap((answer) => siblings(type, answer));
-  if (type === 'mv-register') return read.map(({ id }) => id);
-  const all: Record<string, number> = {};
-  for (const [writer, count] of read.flatMap(({ vector }) => Object.entries(vector ?? {}))) {
-    all[writer] = Math.max(count, all[writer] ?? 0);
-  }
-  return all;
+/** The client has read one of these. */
+function pastsOf({ answers }: Written, type: string): Plain[] {
+  return answers.map((answer) => pastOf(type, answer));
 }
 
-function lostBeyond(context: Plain, written: Written, type: string): string | null {
+function lostBeyond(pasts: readonly Plain[], written: Written, type: string): string | null {
   const { key, client, before, item } = written;
-  const [had, has] = [siblings(type, before), siblings(type, item)];
-  const lost = had.find(({ id, vector }) => {
-    if (has.some((other) => other.id === id)) return false;
-    if (vector === null) return !((context ?? []) as readonly string[]).includes(id);
-    return !includes({ ...(context as Vector | null), [client]: Infinity }, vector);
-  });
+  const has = siblings(type, item);
+  const lost = siblings(type, before).find(
+    (sibling) =>
+      !has.some(({ id }) => id === sibling.id) &&
+      ![null, ...pasts].some((past) => isInPast(past, sibling, client)),
+  );
   if (lost === undefined) return null;
   return `drops a version of ${key} (${lost.id}) for a write by ${client}, who had not seen it`;
 }

@@ -1,9 +1,11 @@
 /** The siblings of an item, and those that the confirmed reads of a client have shown to it. */
-import type { World, WorldView } from '../../../sim/engine/index.ts';
+import type { Plain, World, WorldView } from '../../../sim/engine/index.ts';
 import { recorderOf } from '../../../sim/history/index.ts';
 import type { Table } from '../../common/index.ts';
 import type { Item } from '../messages.ts';
+import type { DotStore } from '../types/dots.ts';
 import type { Vector } from '../vectors.ts';
+import { includes } from './replicas.ts';
 
 /** A version, identified by its vector, or by its dot if the vector is null. */
 export interface Sibling {
@@ -21,6 +23,31 @@ export function siblings(type: string, item: Item | undefined): Sibling[] {
   if (type !== 'mv-register') return [];
   const { dots } = state as unknown as { readonly dots: object };
   return Object.keys(dots).map((id) => ({ id, vector: null }));
+}
+
+/** What a read of this item shows to its client: its siblings, and all that they have replaced. */
+export function pastOf(type: string, item: Item | undefined): Plain {
+  if (type === 'mv-register') return (item?.state as DotStore | undefined)?.context ?? null;
+  const all: Record<string, number> = {};
+  for (const { vector } of siblings(type, item)) {
+    for (const [writer, count] of Object.entries(vector ?? {})) {
+      all[writer] = Math.max(count, all[writer] ?? 0);
+    }
+  }
+  return all;
+}
+
+/** Whether this past has the version. `own` is a writer whose vector entry does not count. */
+export function isInPast(past: Plain, { id, vector }: Sibling, own?: string): boolean {
+  if (vector !== null) {
+    const ofOwn = own === undefined ? {} : { [own]: Infinity };
+    return includes({ ...(past as Vector | null), ...ofOwn }, vector);
+  }
+  if (past === null) return false;
+  const context = past as DotStore['context'];
+  const colon = id.lastIndexOf(':');
+  const seen = context.vector[id.slice(0, colon)] ?? 0;
+  return Number(id.slice(colon + 1)) <= seen || context.cloud.includes(id);
 }
 
 /** A light world does not say whose request or response it delivers. */

@@ -3,7 +3,7 @@
  * identified by its server and counter, separately from what its client had seen. Two concurrent
  * writes through the same server therefore remain siblings.
  */
-import { emptyStore, dotOf, mergeStores, storeOf, type Dot, type DotStore } from './dots.ts';
+import { emptyStore, dotOf, mergeStores, storeOf, type DotStore } from './dots.ts';
 import type { ReplicatedType } from './type.ts';
 import { readSiblings } from './version-vector.ts';
 
@@ -12,11 +12,12 @@ export const mvRegister: ReplicatedType<DotStore> = {
   update(_state, { type, value = null }, { node, counter, context }) {
     if (type !== 'put' && type !== 'delete') return null;
     const dot = dotOf(node, counter);
-    const seen = (context ?? []) as readonly Dot[];
-    return storeOf(type === 'put' ? { [dot]: value } : {}, [...seen, dot]);
+    const written = storeOf(type === 'put' ? { [dot]: value } : {}, [dot]);
+    if (context === null) return written;
+    return mergeStores({ dots: {}, context: context as DotStore['context'] }, written);
   },
   merge: mergeStores,
   value: ({ dots }) => readSiblings(Object.values(dots)),
-  /** Only current dots are needed: whatever removed the others reaches every replica. */
-  contextOf: ({ dots }) => Object.keys(dots),
+  /** It has the replaced dots too, because the write may go to a replica that still has them. */
+  contextOf: ({ context }) => context,
 };

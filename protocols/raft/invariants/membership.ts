@@ -4,6 +4,8 @@ import type { Configuration, ConfigurationAt } from '../membership/configuration
 import type { RaftState } from '../state.ts';
 import { plainKey } from '../../../invariants/history/index.ts';
 import { nodeIdOf } from '../../../invariants/index.ts';
+import type { RaftOptions } from '../options.ts';
+import { lagOf } from './catching-up.ts';
 import { raftInvariant, type Change } from './watch.ts';
 
 export const leaderInConfiguration = raftInvariant(
@@ -92,7 +94,7 @@ function checkPreviousCommitted(
 export const promotion = raftInvariant(
   {
     id: 'raft/promotion',
-    title: 'a learner is promoted only after it has all committed entries',
+    title: 'a learner is promoted only if it lags by less than an election timeout',
     source: 'Raft, dissertation, §4.2.1',
   },
   () => ({
@@ -103,13 +105,14 @@ export const promotion = raftInvariant(
       if (role !== 'leader' || !isNew || log.termAt(latest.index) !== currentTerm) return null;
       const { learners = [] } = old?.configuration ?? {};
       const promoted = learners.filter((name) => latest.configuration.voters.includes(name));
-      const lacks = (name: NodeId) => (progress[name]?.matchIndex ?? 0) < before.commitIndex;
-      const early = promoted.find(lacks);
+      const nowMs = log.at(latest.index)?.request?.stamp ?? Infinity;
+      const { electionTimeoutMinMs } = world.options as RaftOptions;
+      const early = promoted.find((name) => lagOf(state, name, nowMs) >= electionTimeoutMinMs);
       if (early === undefined) return null;
       const [leader, event] = [nodeIdOf(world, node), world.eventIndex];
       const { matchIndex = 0 } = progress[early] ?? {};
       return {
-        message: `${leader} promotes ${early} before it has all committed entries`,
+        message: `${leader} promotes ${early} before it has caught up`,
         facts: [
           { text: `${leader} uses ${describeMembers(latest.configuration)}`, node: leader, event },
           {

@@ -28,7 +28,7 @@ export function onChangeMembership(
     effects.respond(request, { type: 'error', code: 'INVALID_TERM' });
     return;
   }
-  const next = nextConfiguration(rules, state, command);
+  const next = nextConfiguration(rules, state, command, effects);
   if (typeof next === 'string') {
     effects.note?.('change-refused', `refuses a change of members: ${next}`);
     effects.respond(request, { type: 'error', code: 'PERMANENT_FAILURE' });
@@ -43,21 +43,26 @@ function nextConfiguration(
   rules: RaftRules,
   state: RaftState,
   command: ChangeCommand,
+  effects: RaftEffects,
 ): Configuration | Refusal | 'the learner lags behind' {
   const configuration = configurationOf(state);
   if (command.type === 'leave-joint') return leaveJoint(configuration);
   const changes = changesOf(command);
-  if (changes.some((change) => isPromotionTooEarly(rules, state, change))) {
+  if (changes.some((change) => isPromotionTooEarly(rules, state, change, effects))) {
     return 'the learner lags behind';
   }
   return rules.nextConfiguration(configuration, changes, command.joint);
 }
 
 /** Dissertation §4.2.1: promoting a lagging learner would delay commits. */
-function isPromotionTooEarly(rules: RaftRules, state: RaftState, change: Change): boolean {
-  const { type, server } = change;
+function isPromotionTooEarly(
+  rules: RaftRules,
+  state: RaftState,
+  { type, server }: Change,
+  effects: RaftEffects,
+): boolean {
   if (type !== 'add' || !configurationOf(state).learners.includes(server)) return false;
-  return !rules.isCaughtUp(state, server);
+  return !rules.isCaughtUp(state, server, effects.now());
 }
 
 function logConfiguration(

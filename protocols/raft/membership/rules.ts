@@ -87,9 +87,18 @@ export const membershipRules = {
   /** D §4.2.2: a leader that is not in the committed configuration steps down. */
   stepsDown: (state: RaftState, self: NodeId): boolean => !isVoter(configurationOf(state), self),
 
-  /** D §4.2.1: a learner that has all committed entries may become a voter. */
-  isCaughtUp: (state: RaftState, server: NodeId): boolean =>
-    (state.progress[server]?.matchIndex ?? 0) >= state.commitIndex,
+  /**
+   * D §4.2.1: a learner may become a voter if it lags by less than an election timeout. Under load
+   * it never has all committed entries, so the age of the first one that it lacks counts.
+   */
+  isCaughtUp: (state: RaftState, server: NodeId, nowMs: number): boolean => {
+    const matchIndex = state.progress[server]?.matchIndex ?? 0;
+    if (matchIndex >= state.commitIndex) return true;
+    const lacked = state.log.at(matchIndex + 1);
+    // Only this leader's own entries have a time by its clock.
+    if (lacked?.term !== state.currentTerm || lacked.request === null) return false;
+    return nowMs - lacked.request.stamp < optionsOf(state).electionTimeoutMinMs;
+  },
 
   /**
    * A learner gets no entries before the leader has committed one in its term. It could otherwise

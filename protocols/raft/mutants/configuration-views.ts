@@ -78,7 +78,7 @@ export const configurationViewMutants: readonly RaftMutant[] = [
   },
   {
     id: 'promote-before-applied',
-    description: 'A learner is promoted before it has all committed entries.',
+    description: 'A learner is promoted before it has caught up.',
     violates: ['raft/promotion'],
     remark:
       'The documented effect is a stall: the cluster waits for a voter with an empty log. The ' +

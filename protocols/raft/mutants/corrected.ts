@@ -1,12 +1,10 @@
 /** Bugs that this implementation has had itself. Each wraps the handlers from outside. */
-import type { NodeId } from '../../../sim/engine/index.ts';
-import { overrideEffects } from '../../common/index.ts';
+import { overrideEffects, type Pacing } from '../../common/index.ts';
 import type { Raft } from '../index.ts';
 import type { RaftEffects } from '../messages.ts';
 import { optionsOf } from '../options.ts';
 import { paperRules } from '../rules.ts';
-import type { RaftState } from '../state.ts';
-import type { RaftMutant } from './mutant.ts';
+import { wrapAllHandlers, type RaftMutant } from './mutant.ts';
 import { n1LeadsThree } from './script-openings.ts';
 
 /** Drops the longer election timeout of a server that is no candidate. */
@@ -24,21 +22,22 @@ function onlyCandidatesWait({ onMessage }: Raft): Partial<Raft> {
   return { onMessage: { ...onMessage, RequestVote } };
 }
 
-/** Forgets each message that was counted, so that no limit is ever reached. */
-function probesUnlimited({ onMessage }: Raft): Partial<Raft> {
-  const handlers = Object.entries(onMessage).map(([type, handle]) => {
-    const forgetting = (state: RaftState, from: NodeId, message: never, effects: RaftEffects) => {
-      handle(state, from, message, effects);
-      const progress = state.progress[from];
-      if (progress?.probes !== undefined) delete progress.probes;
-      if (progress?.appends !== undefined) delete progress.appends;
-    };
-    return [type, forgetting] as const;
-  });
-  return { onMessage: Object.fromEntries(handlers) as Raft['onMessage'] };
+/** After each event, the leader forgets these fields of all its followers. */
+function forgetting(...fields: readonly (keyof Pacing | 'isCatchingUp')[]) {
+  return (original: Raft): Partial<Raft> =>
+    wrapAllHandlers(original, (state, effects, handle) => {
+      handle(effects);
+      for (const progress of Object.values(state.progress)) {
+        for (const field of fields) if (field in progress) delete progress[field];
+      }
+    });
 }
 
+/** Writes that follow each other within a round trip. */
+const write = (value: number): string[] => [`request n1 put x ${value}`, 'run 5ms'];
+
 const sources = ['Schism 0.13.0, in its own Raft'];
+const laterSources = ['Schism 0.14.0, in its own Raft'];
 const seven = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6', 'n7'];
 
 export const correctedMutants: readonly RaftMutant[] = [
@@ -84,7 +83,7 @@ export const correctedMutants: readonly RaftMutant[] = [
     minNodes: 2,
     deep: true,
     sources,
-    handlers: probesUnlimited,
+    handlers: forgetting('probes', 'appends'),
     script: {
       nodes: 2,
       steps: [
@@ -96,6 +95,87 @@ export const correctedMutants: readonly RaftMutant[] = [
           'duplicate n1<-n2 AppendEntriesReply',
           'deliver n1<-n2 AppendEntriesReply',
         ]).flat(),
+      ],
+    },
+  },
+  {
+    id: 'refusals-multiply',
+    description:
+      'A leader resends entries for every copy of a refusal, so duplicates multiply once for ' +
+      'each term in which the logs differ.',
+    violates: ['raft/bounded-probes'],
+    needs: ['duplicate'],
+    minNodes: 2,
+    deep: true,
+    sources: laterSources,
+    handlers: forgetting('backedTo'),
+    script: {
+      nodes: 2,
+      steps: [
+        ...n1LeadsThree,
+        'request n1 put x 1',
+        'request n1 put x 2',
+        'deliver n2<-n1 AppendEntries prev=2/1',
+        ...Array.from({ length: 130 }, () => [
+          'duplicate n1<-n2 AppendEntriesReply',
+          'deliver n1<-n2 AppendEntriesReply',
+        ]).flat(),
+      ],
+    },
+  },
+  {
+    id: 'learner-awaits-quiet',
+    description:
+      'A learner is promoted only if it has every committed entry, so under load a distant one ' +
+      'never is.',
+    violates: ['raft/promotes-learner'],
+    needs: ['membership'],
+    minNodes: 2,
+    deep: true,
+    sources: laterSources,
+    rules: {
+      isCaughtUp: (state, server) => (state.progress[server]?.matchIndex ?? 0) >= state.commitIndex,
+    },
+    requests: [
+      { type: 'change-membership', learn: 'n2' },
+      { type: 'change-membership', add: 'n2' },
+    ],
+    options: { members: ['n1'] },
+    script: {
+      nodes: 2,
+      latencyMs: 5,
+      options: { members: ['n1'] },
+      steps: [
+        'fire n1 election',
+        'run 10ms',
+        'request n1 change-membership learn=n2',
+        'run 100ms',
+        ...write(1),
+        'request n1 change-membership add=n2',
+      ],
+    },
+  },
+  {
+    id: 'compaction-outruns-follower',
+    description:
+      'A leader compacts the entries that follow the snapshot which it is sending, so under load ' +
+      'a distant follower needs one snapshot after another.',
+    violates: ['raft/snapshot-suffices'],
+    needs: ['snapshot', 'loss'],
+    minNodes: 3,
+    deep: true,
+    sources: laterSources,
+    handlers: forgetting('isCatchingUp'),
+    script: {
+      nodes: 3,
+      latencyMs: 5,
+      options: { snapshot_threshold: 1 },
+      steps: [
+        'crash n3',
+        'expire n1 election',
+        'run 50ms',
+        'restart n3',
+        ...Array.from({ length: 20 }, (_, i) => write(i)).flat(),
       ],
     },
   },

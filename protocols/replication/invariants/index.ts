@@ -4,6 +4,7 @@ import { acknowledgedSurvives } from '../../../invariants/index.ts';
 import { stateOf } from './cluster.ts';
 import { countedIsStored } from './counted-is-stored.ts';
 import { onePrimary } from './one-primary.ts';
+import { boundedResends } from './resends.ts';
 import { sameLog } from './same-log.ts';
 import { visibleIsStored } from './visible-is-stored.ts';
 
@@ -31,4 +32,5 @@ export const replicationInvariants: readonly Invariant[] = [
   survives,
   sameLog,
   countedIsStored,
+  boundedResends,
 ];

@@ -24,6 +24,7 @@ import type {
   LogEvent,
   NodeId,
   Plain,
+  Request,
   RequestId,
   Response,
   Signature,
@@ -273,17 +274,17 @@ export class NodeActions implements Effects<AnyMessage, string> {
     const index = this.world.actorIndex.get(request.client);
     const answer: Answer = { sequence: request.sequence, response };
     if (index !== undefined) this.emit(EventKind.response, index, answer);
-    else if (request.client === 'script') this.answerScript(answer);
+    else if (request.client === 'script') this.answerScript(request, answer);
   }
 
   /** No client waits for it, so only monitors and observers get it. */
-  private answerScript(answer: Answer): void {
+  private answerScript({ command }: Partial<Request>, answer: Answer): void {
     const { node, world } = this;
     const { eventIndex: event } = world;
     const earlier = node.scriptAnswers?.filter((one) => one.event === event) ?? [];
     node.scriptAnswers = [
       ...earlier,
-      { sequence: answer.sequence, response: answer.response, event },
+      { sequence: answer.sequence, response: answer.response, event, command },
     ];
     world.observer?.onScriptAnswer?.(node.index, answer);
     const { sequence, response } = answer;

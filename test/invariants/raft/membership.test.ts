@@ -158,7 +158,7 @@ describe('a learner', () => {
 
   test.each([
     [3, null],
-    [1, 'n1 promotes n3 before it has all committed entries'],
+    [1, 'n1 promotes n3 before it has caught up'],
   ])('that has the first %i of 2 committed entries: %s', (matchIndex, finding) => {
     const cluster = new Cluster(3, promotion);
     cluster.elect(0, 1);
