@@ -82,7 +82,7 @@ export {
 export type { MachineBehaviour, MachineConfig, MachineName } from './schema/machine.ts';
 export type { MachinePlan, RareBehaviour } from './schema/machine.ts';
 export { milliseconds } from './schema/options.ts';
-export { composeConfig, isCommand, isFilePath, isServer } from './schema/programs.ts';
+export { composeConfig, isCommand, isFilePath, isJavaScript, isServer } from './schema/programs.ts';
 export { supervisorOf } from './schema/restart.ts';
 export { hostNames, programConfig, programs } from './schema/programs.ts';
 export type { ComposeConfig, ProgramConfig, ProgramsConfig } from './schema/programs.ts';

@@ -1,5 +1,5 @@
 /** Opens the scenario files of a command, and collects their problems. */
-import { catalogue, codeNamedIn, rememberChosen } from '../../load/registry/index.ts';
+import { catalogue, rememberChosen } from '../../load/registry/index.ts';
 import { openScenario, type Subject } from '../../load/run/index.ts';
 import { withBins, withOptions, type TestOptions } from '../../pipeline/index.ts';
 import { cutTextWarnings, LONGEST_TEXT, type Problem } from '../../scenario/index.ts';
@@ -28,7 +28,7 @@ async function openChosen(
 ): ReturnType<typeof openScenario> {
   const opened = await openScenario(text, file, catalogue, { isForRun });
   if (!opened.ok) return opened;
-  rememberChosen(await codeNamedIn(text, file));
+  await rememberChosen(text, file);
   for (const warning of cutTextWarnings(text, file)) io.note(`warning: ${warning}\n`);
   return opened;
 }

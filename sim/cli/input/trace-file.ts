@@ -1,7 +1,7 @@
 /** Reads a trace file, or the intact part of a damaged one. */
 import { existsSync } from 'node:fs';
 import { dirname, relative, resolve } from 'node:path';
-import { codeNamedIn, foreignFiles } from '../../load/registry/index.ts';
+import { codeNamedIn, foreignCode } from '../../load/registry/index.ts';
 import { filesNamedIn, isWritten } from '../../scenario/index.ts';
 import { foreignFile, omittedText, readPaged, type Trace } from '../../trace/index.ts';
 import { packageVersion } from '../../support/package/index.ts';
@@ -50,11 +50,12 @@ export async function authorizeCode(
 ): Promise<void> {
   const files = await codeNamedIn(header.scenario.text, header.scenario.file);
   const list = (paths: string[]) => printable(paths.map((path) => relative('.', path)).join(', '));
-  const outside = allowOutside === true ? [] : foreignFiles(files);
+  const outside =
+    allowOutside === true ? [] : await foreignCode(header.scenario.text, header.scenario.file);
   if (outside.length > 0) {
     throw new UsageError(
-      `the trace names code outside this project: ${list(outside)}\nThat code would run with ` +
-        'your permissions. If you trust it, add --allow-outside.',
+      `the trace names code outside this project: ${printable(outside.join(', '))}\n` +
+        'That code would run with your permissions. If you trust it, add --allow-outside.',
     );
   }
   const missing = missingTestFiles(header.scenario);

@@ -1,6 +1,6 @@
 /** `schism view`: serves the viewer, or writes it as an HTML file. */
 import { resolve } from 'node:path';
-import { foreignFiles, commandFilesIn } from '../../load/registry/index.ts';
+import { isForeignFile, commandFilesIn } from '../../load/registry/index.ts';
 import { printable } from '../../support/values/index.ts';
 import { moduleNamedIn, stateMachineIn } from '../../scenario/index.ts';
 import { embedded, openStore, pageOf } from '../../report/viewer/index.ts';
@@ -142,7 +142,7 @@ async function ownModuleIn(
     .map((text) => moduleNamedIn(text) ?? stateMachineIn(text))
     .find((one) => one !== null);
   if (name === undefined || name === null) return {};
-  if (allowOutside !== true && foreignFiles([resolve(name)]).length > 0) {
+  if (allowOutside !== true && isForeignFile(resolve(name))) {
     io.note(
       `${printable(name)} is outside this project: add --allow-outside to include it in the ` +
         'viewer\n',

@@ -1,6 +1,7 @@
 /** Fills the `programs` of a scenario from the Compose file that it names. */
 import { dirname } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import type { Step } from '../../programs/compose/index.ts';
 import {
   composeIn,
   Draft,
@@ -72,20 +73,28 @@ export function movedSetup(section: ProgramsSection | null, moved: (path: string
 }
 
 /**
- * The files that a scenario's commands would run. Finding them runs no code, and registers the
- * values of their env files for masking.
+ * The processes that a scenario's commands would start, also that of `setup`. Finding them runs no
+ * code, and learns the secrets of their env files.
  */
-export async function commandFilesIn(text: string, file: string): Promise<string[]> {
+export async function commandStepsIn(text: string, file: string): Promise<Step[]> {
   const filled = await withServices(text, file);
   const section = typeof filled === 'string' ? programsIn(filled) : null;
   if (section === null) return [];
-  const { ComposeError, filesOf, resolvePrograms } =
+  const { ComposeError, stepsIn, resolvePrograms } =
     await import('../../programs/compose/index.ts');
+  const setup = section.setup ? setupProgram(section.programs, section.setup) : undefined;
+  const programs = { ...section.programs, ...(setup && { [setup.name]: setup.config }) };
   try {
-    return filesOf(resolvePrograms(section.programs, section.compose, dirname(file)));
+    return stepsIn(resolvePrograms(programs, section.compose, dirname(file), setup));
   } catch (error) {
     // Such a scenario cannot be opened, so none of its code runs.
     if (error instanceof ComposeError) return [];
     throw error;
   }
+}
+
+/** The entry files and preloads of those processes, without installed commands. */
+export async function commandFilesIn(text: string, file: string): Promise<string[]> {
+  const steps = await commandStepsIn(text, file);
+  return steps.flatMap((step) => (step.isInstalled ? [] : [...step.preloads, step.file]));
 }

@@ -11,6 +11,7 @@ export { classEntry, entryOf } from './module-entry.ts';
 export { catalogueFor, withCluster, withEntry } from './user-modules.ts';
 export { withNodeRulesNow } from './rule-modules.ts';
 export { movedDraft, movedText } from './user-modules.ts';
-export { codeNamedIn, foreignFiles, outsideProject, rememberChosen } from './named-code.ts';
+export { codeNamedIn, foreignCode, isForeignFile } from './named-code.ts';
+export { outsideProject, rememberChosen } from './named-code.ts';
 export { withStateMachine } from './state-machine/entry.ts';
 export { RAFT_EARLY_WARNINGS } from './own-raft.ts';

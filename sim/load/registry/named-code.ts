@@ -1,10 +1,11 @@
-/** Finds the code files that a scenario names, and checks whether they are inside the project. */
+/** Finds the code that a scenario names, and checks whether it is inside the project. */
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { filesNamedIn } from '../../scenario/index.ts';
 import { leadsOutside, relativePath } from '../../support/io/index.ts';
 import { commandFilesIn } from './compose.ts';
+import { commandsIn } from './named-commands.ts';
 
 /**
  * The absolute paths of a scenario's protocol, programs and rules. `file` is the scenario's path.
@@ -23,10 +24,28 @@ export function outsideProject(paths: readonly string[]): string[] {
   });
 }
 
-/** Records outside files that the user ran explicitly, so that their traces open without a flag. */
-export function rememberChosen(paths: readonly string[]): void {
+/** What a scenario runs from outside the project, each with the file that records a consent. */
+async function outsideCodeIn(text: string, file: string): Promise<Consent[]> {
+  const commands = (await commandsIn(text, file)).filter(
+    ({ path }) => path === null || outsideProject([path]).length > 0,
+  );
+  const files = outsideProject(await codeNamedIn(text, file));
+  return [
+    ...files.map((path) => ({ name: relative('.', path), mark: markOf(path) })),
+    ...commands.map(({ name, path, use }) => ({ name, mark: markOf(path ?? name, use) })),
+  ];
+}
+
+interface Consent {
+  readonly name: string;
+  readonly mark: string;
+}
+
+/** Records what the user has run of their own accord, so that its traces run without a flag. */
+export async function rememberChosen(text: string, file: string): Promise<void> {
+  const all = await outsideCodeIn(text, file);
   try {
-    for (const mark of outsideProject(paths).map(markOf)) {
+    for (const { mark } of all) {
       mkdirSync(dirname(mark), { recursive: true });
       writeFileSync(mark, '');
     }
@@ -35,15 +54,25 @@ export function rememberChosen(paths: readonly string[]): void {
   }
 }
 
-/** Returns the paths that are outside the project and that the user has never run from it. */
-export function foreignFiles(paths: readonly string[]): string[] {
-  return outsideProject(paths).filter((path) => !existsSync(markOf(path)));
+/** The files and commands outside the project, unless the user has run them in the same way. */
+export async function foreignCode(text: string, file: string): Promise<string[]> {
+  const foreign = (await outsideCodeIn(text, file)).filter(({ mark }) => !existsSync(mark));
+  return [...new Set(foreign.map(({ name }) => name))];
 }
 
-function markOf(path: string): string {
-  const real = existsSync(path) ? realpathSync(path) : path;
-  const name = `chosen-${createHash('sha256').update(real).digest('hex').slice(0, 32)}`;
-  return join(projectFolder(), 'node_modules/.cache/schism', name);
+/** Whether the file is outside the project, and the user has never run it from there. */
+export function isForeignFile(path: string): boolean {
+  return outsideProject([path]).length > 0 && !existsSync(markOf(path));
+}
+
+function markOf(path: string, use = ''): string {
+  const real = isAbsolute(path) && existsSync(path) ? realpathSync(path) : path;
+  const hash = createHash('sha256').update(real + use);
+  return join(
+    projectFolder(),
+    'node_modules/.cache/schism',
+    `chosen-${hash.digest('hex').slice(0, 32)}`,
+  );
 }
 
 /** The nearest folder with a package.json or a repository, else the working folder. */

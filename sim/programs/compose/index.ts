@@ -4,5 +4,5 @@ export { readDotenv } from './file/env-file.ts';
 export { findComposeFile } from './file/project.ts';
 export { ComposeError } from './findings.ts';
 export { readCompose } from './read.ts';
-export { filesOf, fillPrograms, resolvePrograms, type Resolved } from './resolve.ts';
+export { stepsIn, fillPrograms, resolvePrograms, type Resolved } from './resolve.ts';
 export { readStartCommand } from './start-command.ts';

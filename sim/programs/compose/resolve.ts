@@ -122,13 +122,9 @@ export function resolvePrograms(
   };
 }
 
-/** The entry files and preloads of the project that the commands run. */
-export const filesOf = ({ steps }: Resolved): string[] =>
-  [...steps.values()]
-    .flat()
-    .flatMap(({ file, preloads, isInstalled }) =>
-      file === waitFile || isInstalled ? [] : [...preloads, file],
-    );
+/** The processes that the commands start, apart from Schism's own. */
+export const stepsIn = ({ steps }: Resolved): Step[] =>
+  [...steps.values()].flat().filter(({ file }) => file !== waitFile);
 
 function launchOf(
   name: string,
