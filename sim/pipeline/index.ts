@@ -42,9 +42,16 @@ export {
   writeSaved,
   type SavedFailure,
 } from './save/save.ts';
-export { editedBeside, editedSource } from './save/edits.ts';
+export { editedBeside, savedTrace, editedSource } from './save/edits.ts';
 export { baseNameOf, derivedOwner, folderOf, placeOf, safeName, spare } from './save/place.ts';
-export { searchedFailure, stampOf, stemOf, type Owner, type Place } from './save/place.ts';
+export {
+  searchedFailure,
+  stampOf,
+  stemOf,
+  unfinished,
+  type Owner,
+  type Place,
+} from './save/place.ts';
 export { addToTrace, keepTrace, saveImported } from './save/trace-files.ts';
 export { budgetOf, moreTimeText, type TimeLimit } from './find/budget.ts';
 export { saveFound } from './save/save-found.ts';

@@ -1,5 +1,6 @@
 /** A whole test, in its stages: find, shrink, explain, save, verdict. */
 import { setAside } from '../engine/index.ts';
+import { rememberChosen } from '../load/registry/index.ts';
 import { nodeKindOf } from '../scenario/index.ts';
 import type { Found } from '../search/index.ts';
 import { during } from '../support/io/index.ts';
@@ -18,7 +19,8 @@ import { followThrough, looksForHarm } from './find/follow-through.ts';
 import type { SearchTotals } from './find/totals.ts';
 import { regressionsFirst, type Findings } from './recheck/first.ts';
 import { SHARE_OF_TEST } from './recheck/share.ts';
-import { addStory, saveFound } from './save/save-found.ts';
+import { addStory, removeFound, saveFound, type FoundTrace } from './save/save-found.ts';
+import { unfinished } from './save/place.ts';
 import { saveFailures, standalone, throwWithFiles, withEvidence } from './save/test-files.ts';
 import type { Explained } from './save/test-files.ts';
 import type { ShrunkFailure } from './shrink/minimize.ts';
@@ -33,10 +35,13 @@ interface Running {
   readonly deadline: Deadline;
   readonly options: FindOptions;
   readonly confirmation: Confirmation;
+  readonly provisional: FoundTrace[];
 }
 
 export async function runTest(test: Test, listener: TestListener): Promise<TestResult> {
   const deadline = new Deadline(test.limit, test.options.signal, test.clock);
+  const { subject: own } = test.target;
+  if (nodeKindOf(own).runsPrograms === true) await rememberChosen(own.text, own.file);
   return retesting(test.target, listener.tell, (subject) =>
     runStages({ ...test, target: { ...test.target, subject } }, listener, deadline),
   );
@@ -55,7 +60,7 @@ async function runStages(
     hasThreads: (options.jobs?.threads ?? 1) > 1,
     tell: listener.tell,
   });
-  const running = { test, listener, deadline, options, confirmation };
+  const running: Running = { test, listener, deadline, options, confirmation, provisional: [] };
   const { totals, failures: shrunk } = await keptOrNew(test.target, running).catch(
     (error: unknown) => throwWithFiles(error, test),
   );
@@ -64,6 +69,9 @@ async function runStages(
   const testRuns = passingRuns(testBudget(test), totals);
   const sized = explained.map((one) => ({ ...one, testRuns }));
   const failures = await during('writing the report', () => saveFailures(sized, test));
+  const saved = failures.flatMap(({ paths }) => paths?.trace ?? []);
+  if (saved.length > 0)
+    running.provisional.filter(({ path }) => !saved.includes(path)).forEach(removeFound);
   const bare = testVerdict(test, totals, failures);
   const verdict = await withEvidence(bare, totals, test, deadline);
   return { verdict, totals, failures, reached };
@@ -174,15 +182,16 @@ interface Announcement {
 /** Saves and shows a failure as it was found, because the user may not wait for the report. */
 async function announce(
   { failure, run, next, isCostly = false }: Announcement,
-  { test, listener, deadline }: Running,
+  { test, listener, deadline, provisional }: Running,
 ): Promise<void> {
   const { violation } = failure;
   const violates = `Run ${run + 1} violates ${violation.invariant}`;
   // The report follows at once.
   if (deadline.isOver() || deadline.isOutOfTime()) return listener.tell(violates);
-  const place = test.placeOf(run);
+  const place = unfinished(test.placeOf(run));
   const whole = await standalone(failure, place, test);
   const trace = deadline.reserving(() => saveFound(whole, place));
+  if (trace !== null) provisional.push(trace);
   listener.tell(`${violates}; ${next} ${trace?.path ?? 'it'}`);
   listener.onFound?.({ violation, isCostly, tellStory: () => trace && addStory(whole, trace) });
 }

@@ -24,7 +24,7 @@ export function writeHtmlReport(
     const bytes = readFileSync(trace);
     const traces = [embedded(trace, bytes)];
     const story = storyData && pageStory(storyData, bytes, rare);
-    writeWhole(path, pageOf({ traces, story, replay: `${call} replay ${quoted(trace)}` }));
+    writeWhole(path, 'page', pageOf({ traces, story, replay: `${call} replay ${quoted(trace)}` }));
     return path;
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;

@@ -13,7 +13,7 @@ export { playingAgain, storyFor } from './story-for.ts';
 export { formatLines, formatStory, printable, storyJson, storyLines } from './story-text.ts';
 export { unreachedProbes } from './unreached.ts';
 export { rareIn, rareLines, rareNeeds, rareText, type RareNeed } from './rare.ts';
-export { reportsBeside, saveLog, saveWriteUp, writeUpPaths } from './markdown/files.ts';
+export { saveLog, saveWriteUp, writeUpPaths } from './markdown/files.ts';
 export { writeUp, type WriteUp } from './markdown/write-up.ts';
 export { withoutAppendix } from './story/index.ts';
 export { acceptText, knownEntryText } from './known-entry.ts';

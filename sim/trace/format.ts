@@ -220,7 +220,7 @@ const storyLineSchema = z.object({
   statement: z.string().exactOptional(),
 });
 
-const storySchema = z.object({
+export const storySchema = z.object({
   moments: z.array(storyLineSchema).readonly(),
   /** The final state. */
   ending: storyLineSchema,
@@ -243,6 +243,8 @@ const savedBySchema = z.object({
   source: z.object({ path: z.string(), hash: z.string() }).optional(),
   /** Its scenario was saved beside it. */
   hasScenario: z.boolean().optional(),
+  /** It was saved before the shrink, or by an interrupted command. */
+  isUnfinished: z.literal(true).optional(),
 });
 
 export const footerSchema = z.object({

@@ -14,14 +14,7 @@ export { PAGES_KEPT } from './file/paged.ts';
 export { frameHeads, readEnds } from './file/read.ts';
 export type { SavedBy, TraceEnds } from './format.ts';
 export { hasViolation, isInnerSeed, runIdOf, seedText } from './origin.ts';
-export {
-  addingSavedBy,
-  isSameRun,
-  reopen,
-  withSavedBy,
-  withSearch,
-  withStory,
-} from './file/reopen.ts';
+export { addingSavedBy, reopen, withSavedBy, withSearch, withStory } from './file/reopen.ts';
 export { PAGED_FROM_BYTES, type ByteSource } from './file/read.ts';
 export { readFrame, readPaged, readTrace, type ReadResult } from './file/read.ts';
 export type { Sink } from './file/frames.ts';
@@ -37,6 +30,7 @@ export {
   labelOf,
   nameOf,
   snapshotEvery,
+  storySchema,
   textHash,
 } from './format.ts';
 export type {

@@ -29,11 +29,23 @@ const violating = file(
 );
 
 test('an invalid command leaves existing files intact, and reports all problems', async () => {
-  const old = file('old.msgpack', 'precious');
+  const [old, twice] = [file('old.msgpack', 'precious'), join(folder, 'twice')];
   const report = join(folder, 'tiny.yaml', 'report.xml');
-  const { code, err } = await cli(['run', tiny, '--out', old, '--log', old, '--junit', report]);
+  const { code, err } = await cli([
+    'run',
+    tiny,
+    '--out',
+    old,
+    '--log',
+    twice,
+    '--metrics',
+    twice,
+    '--junit',
+    report,
+  ]);
   expect(code).toBe(2);
-  expect(err).toContain(`cannot write ${old}: two outputs have this path`);
+  expect(err).toContain(`cannot write ${twice}: two outputs have this path`);
+  expect(err).toContain(`cannot write ${old}: it is not a file that Schism has written`);
   expect(err).toContain(`cannot write ${report}: a part of the path is a file`);
   expect(readFileSync(old, 'utf8')).toBe('precious');
 });
@@ -85,11 +97,11 @@ test('a broken symlink is not suggested as its own correction', async () => {
 });
 
 slow("a symlink's target is replaced only by a complete file", async () => {
-  const behind = file('behind.msgpack', 'precious');
+  const behind = file('behind.msgpack', '');
   const link = join(folder, 'link.msgpack');
   symlinkSync(behind, link);
   await cli(['search', tiny, '--runs', '5', '--out', link]);
-  expect(readFileSync(behind, 'utf8')).toBe('precious');
+  expect(readFileSync(behind, 'utf8')).toBe('');
   await cli([tiny, '--out', link, '-q']);
   expect((await cli(['replay', behind])).code).toBe(0);
   expect(readlinkSync(link)).toBe(behind);

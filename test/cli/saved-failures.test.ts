@@ -11,6 +11,8 @@ import {
 import { beforeEach, expect, test } from 'vitest';
 import { placesOf } from '../../sim/frontends/simulate/failure.ts';
 import { failureIn, placeOf, saveFound, saveImported, stampOf } from '../../sim/pipeline/index.ts';
+import { unfinished } from '../../sim/pipeline/index.ts';
+import { writeWhole } from '../../sim/support/io/index.ts';
 import { readTrace, writeTrace, type Trace } from '../../sim/trace/index.ts';
 import { withSlashes } from '../helpers/paths.ts';
 import { slow } from '../helpers/slow.ts';
@@ -152,12 +154,17 @@ test('replay names the traces of a seed, a page or a scenario', async () => {
   }
 });
 
-test('a search that is killed while it shrinks leaves no file of the run before', async () => {
+test('a search that is killed while it shrinks leaves the finished failure whole', async () => {
   await typed(`${RUN} --out found.msgpack`);
   const found = await failureIn(saved('found.msgpack'));
   await typed(SEARCH);
-  saveFound(found ?? expect.unreachable(), placeOf('raft.yaml', '7', undefined));
-  expect(files()).toEqual(['raft-7.msgpack']);
+  const [before, bytes] = [files(), readFileSync(TRACE)];
+  const place = unfinished(placeOf('raft.yaml', '7', undefined));
+  for (const _ of [1, 2]) saveFound(found ?? expect.unreachable(), place);
+  expect(files()).toEqual(['raft-7-2.msgpack', ...before]);
+  expect(readFileSync(TRACE)).toEqual(bytes);
+  await typed(SEARCH);
+  expect(files()).toEqual(before);
 });
 
 test('trace refresh renews the page and the scenario, which stay with their test', async () => {
@@ -165,7 +172,7 @@ test('trace refresh renews the page and the scenario, which stay with their test
   const before = files();
   const { header, ...rest } = saved();
   writeFileSync(TRACE, writeTrace({ ...rest, header: { ...header, seed: 'another' } }));
-  appendFileSync('out/raft-7.yaml', '# of the old run\n');
+  writeWhole('out/raft-7.yaml', 'scenario', '# of the old run\n');
   expect((await typed(`trace refresh ${TRACE}`)).out).toContain('1 refreshed');
   expect(files()).toEqual(before);
   expectMatchingFiles();

@@ -42,6 +42,8 @@ export function typed(line: string, world?: World): Promise<Result> {
   return cli(['search', 'shrink'].includes(args[0] ?? '') ? [...args, '-j1'] : args, world);
 }
 
+const unsealed = (text = ''): string => text.replace(/^# Schism wrote this .*\n/m, '');
+
 /** Each page and scenario in `out` is that of the trace beside it. */
 export function expectMatchingFiles(): void {
   for (const name of existsSync('out') ? readdirSync('out') : []) {
@@ -49,7 +51,7 @@ export function expectMatchingFiles(): void {
     if (stem === undefined) continue;
     const { trace } = readTrace(readFileSync(`out/${stem}.msgpack`));
     const text = readFileSync(`out/${name}`, 'utf8');
-    if (ending === 'yaml') expect(text, name).toBe(trace?.header.scenario.text);
+    if (ending === 'yaml') expect(unsealed(text), name).toBe(unsealed(trace?.header.scenario.text));
     else {
       const embedded = gunzipSync(Buffer.from(/"data":"([^"]+)"/.exec(text)?.[1] ?? '', 'base64'));
       expect(embedded.includes(trace?.footer?.hash ?? 'no hash'), name).toBe(true);

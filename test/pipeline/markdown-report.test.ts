@@ -99,7 +99,7 @@ slow("a user's document with the name of the trace stays", async () => {
   writeFileSync(at('notes.md'), 'mine');
   const { err } = await cli(['run', scenario('notes', 'throw 1'), '--out', at('notes.msgpack')]);
   expect(read('notes.md')).toBe('mine');
-  expect(err).toContain('it is not a report of Schism');
+  expect(err).toContain('it is not a file that Schism has written');
 });
 
 slow(

@@ -37,7 +37,7 @@ slow('the page, its trace and file changes are served to this machine only', asy
   const { value } = await reader.read();
   expect(new TextDecoder().decode(value)).toContain('data: changed');
   await reader.cancel();
-  expect(await stop()).toBe(0);
+  expect(await stop()).toBe(130);
 });
 
 /** In a DNS rebinding attack, a foreign page sends its own name as the Host header. */

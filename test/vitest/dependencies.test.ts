@@ -27,14 +27,14 @@ const FILES = {
   'test/shared.ts': "export const programs = { app: { run: '../src/app.ts' } };",
   'test/class.yaml': 'protocol: ../src/app.ts',
 };
-for (const [name, text] of Object.entries(FILES)) writeWhole(join(root, name), text);
+for (const [name, text] of Object.entries(FILES)) writeWhole(join(root, name), 'new file', text);
 
 const imports = new Imports(async (name) => name.replace('~', join(root, 'test')));
 let count = 0;
 
 async function read(code: string) {
   const file = join(root, `test/${count++}.test.ts`);
-  writeWhole(file, `import 'schism';\n${code}`);
+  writeWhole(file, 'new file', `import 'schism';\n${code}`);
   const used = (await dependenciesOf(file, root, imports)) ?? expect.fail('it uses Schism');
   const files = Object.keys(FILES).filter((name) => used.files.has(join(root, name)));
   return { files, isComplete: used.isComplete };

@@ -24,9 +24,9 @@ const UNRELATED = ['README.md', 'web/page.js', 'test/other.test.js', 'out/saved.
 async function choosing({ test = "program('../src/app.js')", app = '', files, changed }: Layout) {
   const root = mkdtempSync(join(parent, 'project-'));
   const names = [changed, ...UNRELATED];
-  for (const name of names) writeWhole(join(root, name), '');
+  for (const name of names) writeWhole(join(root, name), 'new file', '');
   const all = { 'test/a.test.js': `import 'schism';\n${test}`, 'src/app.js': app, ...files };
-  for (const [name, text] of Object.entries(all)) writeWhole(join(root, name), text);
+  for (const [name, text] of Object.entries(all)) writeWhole(join(root, name), 'new file', text);
   if ('.gitignore' in all) {
     needsTools('git');
     execFileSync('git', ['init', '-q'], { cwd: root });

@@ -100,8 +100,8 @@ function report(
   advice: Advice,
   simulation: AdviceSimulation | null,
 ): void {
-  if (!isPicture(path)) writeWhole(path, reportPage(advice, simulation), [file]);
-  else if (simulation !== null) writeWhole(path, reportSvg(simulation), [file]);
+  if (!isPicture(path)) writeWhole(path, 'page', reportPage(advice, simulation), [file]);
+  else if (simulation !== null) writeWhole(path, 'picture', reportSvg(simulation), [file]);
 }
 
 const codes = {

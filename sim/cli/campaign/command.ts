@@ -65,7 +65,9 @@ const merge: Run = (folders, flags, session) => {
   const entries = mergedEntries([first, ...others], (what) => session.io.note(`${what}\n`));
   const merged = createCampaign(history.store, manifest, entries);
   printHead(manifest, flags, session);
-  return conclude(new Review(merged.folder, summaryOf(merged), baseline, session), flags, session);
+  const review = new Review(merged.folder, summaryOf(merged), baseline, session);
+  review.takeUsersWork([first, ...others].map(({ folder }) => folder));
+  return conclude(review, flags, session);
 };
 
 const commands = { start, resume, work, status, list, report, merge };

@@ -1,6 +1,7 @@
 /** Writes a campaign's report files and prints its result. */
 import { dirname, join } from 'node:path';
 import type { Manifest, Review } from '../../frontends/campaign/index.ts';
+import type { Format } from '../../support/io/index.ts';
 import {
   annotate,
   attempts,
@@ -21,9 +22,9 @@ export function checkOutputs({ out, junit, sarif }: CampaignFlags, { targets }: 
   const inputs = targets.map(({ file }) => file);
   const opened: Output[] = [];
   try {
-    for (const path of [out, junit, sarif]) {
-      if (path !== undefined) opened.push(openOutput(path, inputs));
-    }
+    if (out !== undefined) opened.push(openOutput(out, 'page', inputs));
+    if (junit !== undefined) opened.push(openOutput(junit, 'JUnit file', inputs));
+    if (sarif !== undefined) opened.push(openOutput(sarif, 'SARIF file', inputs));
   } finally {
     opened.forEach(discard);
   }
@@ -37,13 +38,13 @@ export function printHead(manifest: Manifest, flags: CampaignFlags, { io, paint 
 export function conclude(review: Review, flags: CampaignFlags, session: Session): ExitCode {
   const { out = join(review.folder, 'report.html'), junit, sarif } = flags;
   const problems: string[] = [];
-  const write = (path: string, text: string) =>
-    attempts(problems)(() => writeWhole(path, text)) !== null;
+  const write = (path: string, format: Format, text: string) =>
+    attempts(problems)(() => writeWhole(path, format, text)) !== null;
   for (const finding of review.summary.findings.all) review.keep(finding);
   review.keepWarnings();
-  const isWritten = write(out, reportPage(review, dirname(out)));
-  if (junit !== undefined) write(junit, junitOf(review));
-  if (sarif !== undefined) write(sarif, sarifOf(review));
+  const isWritten = write(out, 'page', reportPage(review, dirname(out)));
+  if (junit !== undefined) write(junit, 'JUnit file', junitOf(review));
+  if (sarif !== undefined) write(sarif, 'SARIF file', sarifOf(review));
   annotate(session.exact, annotationsOf(review));
   printReview(review, isWritten ? out : null, flags, session);
   for (const problem of problems) session.io.note(`${problem}\n`);

@@ -1,5 +1,5 @@
 /** Machine-readable campaign results: JSON, JUnit, SARIF and GitHub annotations. */
-import { coveredBy } from '../../evidence/index.ts';
+import { coveredBy, type Covered, type Tally } from '../../evidence/index.ts';
 import { messagesOf, type Reason } from '../../reasons/index.ts';
 import type { Finding, Review, Reviewed } from '../../frontends/campaign/index.ts';
 import { packageVersion } from '../../support/package/index.ts';
@@ -7,6 +7,13 @@ import type { Session, UserProblem } from '../terminal/index.ts';
 import { junitText, type TestCase } from '../../report/index.ts';
 import { pathInRepository } from './history.ts';
 import { commandLine, factsText, labelOf, noteLines } from './text.ts';
+
+/** A journal up to version 0.13.0 does not count the checks that held, so it has no `checks`. */
+function coveredIn(tally: Readonly<Tally>): Covered {
+  const { checks = {}, ...rest } = coveredBy(tally);
+  const isCounted = Object.values(checks).some(({ held, violated }) => held ?? violated);
+  return isCounted ? coveredBy(tally) : rest;
+}
 
 export function printLine(type: string, fields: object, { exact }: Session): void {
   // GitHub treats `##[` as a command anywhere in a line. The escape keeps the JSON value unchanged.
@@ -63,7 +70,7 @@ export function reviewJson(review: Review) {
     runs: one.runs,
     failures: one.failures,
     states: one.states.count,
-    covered: coveredBy(one.happened),
+    covered: coveredIn(one.happened),
     probes: Object.fromEntries(one.target.probes.map(({ id }) => [id, one.probes.get(id) ?? 0])),
     arms: Object.fromEntries(
       one.target.arms.map(({ name }) => [name, one.arms.get(name)?.runs ?? 0]),

@@ -18,8 +18,8 @@ export async function openMetrics(
 ): Promise<MetricsOutlet> {
   const [, host = '127.0.0.1', port] = /^(?:\[?([^/\\\]]+)\]?:|:)?(\d+)$/.exec(where) ?? [];
   if (port === undefined) {
-    discard(openOutput(where, inputs));
-    return { publish: (text) => writeWhole(where, text), close() {} };
+    discard(openOutput(where, 'file of metrics', inputs));
+    return { publish: (text) => writeWhole(where, 'file of metrics', text), close() {} };
   }
   let latest = '';
   const server = createServer((_request, response) => {

@@ -1,4 +1,5 @@
 /** The HTML report of a campaign: one file without scripts, with the traces embedded. */
+import { readFileSync } from 'node:fs';
 import { basename, relative, sep } from 'node:path';
 import type {
   Coverage,
@@ -62,7 +63,9 @@ ${shrunk?.kept ? story : ''}${recheck === null ? '' : markup`<p class="dim">Chec
 ${shrunk?.kept ? filesPart(finding, shrunk.kept.trace, folder) : ''}</article>`;
 }
 
-function filesPart({ paths, id }: Reviewed, trace: string, folder: string): Markup {
+function filesPart({ paths, id }: Reviewed, stored: string, folder: string): Markup {
+  // The file may have been refreshed.
+  const trace = paths === null ? stored : readFileSync(paths.trace, 'base64');
   const link = (text: string, path: string | null = null) => {
     if (path === null) return '';
     const address = relative(folder, path).split(sep).map(encodeURIComponent).join('/');

@@ -59,7 +59,7 @@ export function checkCommand(
   }
   const [first] = checked;
   if (flags.html !== undefined && first !== undefined) {
-    writeWhole(flags.html, pageOf(first), files);
+    writeWhole(flags.html, 'page', pageOf(first), files);
   }
   const refuted = checked.find(({ result }) => result.counterexample !== undefined);
   if (refuted !== undefined && flags.html === undefined && flags.json !== true) {

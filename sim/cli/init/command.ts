@@ -58,7 +58,7 @@ export function initCommand(folder: string, flags: InitFlags, { io }: Session): 
   for (const [name, text] of Object.entries({ ...files, ...vitest?.files })) {
     const path = join(folder, name);
     const isThere = existsSync(path);
-    if (!isThere) writeWhole(path, text);
+    if (!isThere) writeWhole(path, 'new file', text);
     io.print(`${isThere ? 'left as it is' : 'made'}  ${path}\n`);
   }
   const missing = packages.filter((name) => !isInstalled(folder, name.replace(/@\d+$/, '')));

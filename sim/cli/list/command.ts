@@ -13,6 +13,7 @@ import { openScenario } from '../../load/run/index.ts';
 import { ExitCode, UsageError, type Session } from '../terminal/index.ts';
 import { listed, type Listed, type ListFlags } from './flags.ts';
 import { packageRoot } from '../../support/package/index.ts';
+import { printable } from '../../support/values/index.ts';
 import { tracesIn, type TraceSummary } from './traces.ts';
 import { isCore } from '../../compiled/index.ts';
 import {
@@ -114,8 +115,8 @@ async function nameIn(text: string, file: string): Promise<string | undefined> {
   // A WebAssembly module does not have to be built to be listed.
   if (isCore(moduleNamedIn(text) ?? '')) {
     const { name } = readSource(text, file).data as { name?: unknown };
-    return typeof name === 'string' ? name : undefined;
+    return typeof name === 'string' ? printable(name) : undefined;
   }
   const opened = await openScenario(text, file, catalogue);
-  return opened.ok ? opened.open.scenario.name : undefined;
+  return opened.ok ? printable(opened.open.scenario.name) : undefined;
 }

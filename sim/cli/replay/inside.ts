@@ -3,7 +3,13 @@ import { relative } from 'node:path';
 import type { WorldView } from '../../engine/index.ts';
 import { coreOf, isOnLinux, programOn, stacksOf } from '../../programs/cluster/index.ts';
 import type { ProgramState } from '../../programs/cluster/index.ts';
-import { codeOf, quoted, writingProblem } from '../../support/io/index.ts';
+import {
+  checkReplaceable,
+  codeOf,
+  ignoreInGit,
+  quoted,
+  writingProblem,
+} from '../../support/io/index.ts';
 import { momentOf, type RunObserver, type Trace } from '../../trace/index.ts';
 import { wholeNumber } from '../input/index.ts';
 import { UsageError } from '../terminal/index.ts';
@@ -126,7 +132,10 @@ export class Inside implements RunObserver {
 
 function written(life: ProgramState['life'], file: string): ReturnType<typeof coreOf> {
   try {
-    return coreOf(life, file);
+    checkReplaceable(file, 'core file');
+    const core = coreOf(life, file);
+    if (core !== null) ignoreInGit(file);
+    return core;
   } catch (error) {
     if (!(error instanceof Error && 'syscall' in error)) throw error;
     throw new UsageError(`--core: ${writingProblem(file, codeOf(error))}`);

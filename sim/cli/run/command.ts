@@ -9,6 +9,7 @@ import {
   originOfTrace,
   placeOf,
   safeName,
+  stemOf,
   limitingStarts,
   loadingOf,
   saveWarningOfSeed,
@@ -21,15 +22,14 @@ import {
   annotate,
   attempts,
   chooseSeed,
+  discard,
   ExitCode,
   isFile,
   isFolder,
-  keep,
   number,
   openOutput,
   UsageError,
   VERDICT_CODES,
-  writeBytes,
   writeWhole,
 } from '../terminal/index.ts';
 import type { Output, Session, UserProblem } from '../terminal/index.ts';
@@ -61,7 +61,7 @@ import type { RunReport, Plan } from './run-one.ts';
 import { runToHarm } from './to-harm.ts';
 import { openPoints, type OpenPoint } from './study/open.ts';
 import { pointsOf, type Point } from './study/points.ts';
-import { withJunit, writeVerdict } from '../testing/index.ts';
+import { keepJunit, withJunit, writeVerdict } from '../testing/index.ts';
 
 const OUT_WITHOUT_TRACE = '--out: cannot be combined with --no-trace; remove one of them';
 
@@ -131,11 +131,8 @@ export async function runCommand(
     stopListening();
     // Report every scenario to CI, even if one run threw.
     annotate(session.exact, outcomes.filter(({ outcome }) => outcome === 'failed').map(remarkOf));
-    if (junit !== null) {
-      const all = [...cases, ...opened.slice(cases.length).map(caseNotRun)];
-      writeBytes(junit, new TextEncoder().encode(junitText(all)));
-      keep(junit);
-    }
+    if (junit !== null)
+      keepJunit(junit, [...cases, ...opened.slice(cases.length).map(caseNotRun)], io);
   }
   if (flags.json === true) {
     const values = outcomes.map(jsonOf);
@@ -264,7 +261,8 @@ async function openAll(
   if (opened.length === attempts.length) return { opened, options };
   const mistakes = inputErrorOf(attempts);
   try {
-    if (junit !== undefined) writeWhole(junit, junitText(attempts.map(caseNotRun)), files);
+    if (junit !== undefined)
+      writeWhole(junit, 'JUnit file', junitText(attempts.map(caseNotRun)), files);
   } catch (error) {
     session.io.note(`${textOf(error)}\n`);
   }
@@ -285,10 +283,15 @@ function planAll(
   const names = traceNames(files, seeds);
   const problems: string[] = [];
   const attempt = attempts(problems);
-  const output = (flag: string, value: string | undefined, name: string) =>
+  const output = (
+    flag: string,
+    value: string | undefined,
+    name: string,
+    format: Output['format'],
+  ) =>
     value === undefined
       ? null
-      : attempt(() => openOutput(outputPath(flag, value, name, files), files));
+      : attempt(() => openOutput(outputPath(flag, value, name, files), format, files));
   const { trace, out, log, metrics, junit } = flags;
   if (flags.jobs !== undefined)
     problems.push('--jobs: applies only with --runs; a single run uses one thread');
@@ -305,19 +308,24 @@ function planAll(
     );
     const hasMade = ({ header, footer }: TraceEnds): boolean =>
       header.scenario.text === open.text && header.seed === seed && !footer?.search;
+    const place = { name, out, owner: { ...owner, hasMade } };
+    const free = basename(stemOf(place));
     return {
       file,
       open,
       seed,
-      place: { name, out, owner: { ...owner, hasMade } },
-      trace: output('--out', trace ? (out ?? 'out/') : undefined, `${name}.msgpack`),
-      log: output('--log', log, `${name}.jsonl`),
-      metrics: output('--metrics', metrics, `${name}.prom`),
+      place,
+      trace: output('--out', trace ? (out ?? 'out/') : undefined, `${free}.msgpack`, 'trace'),
+      log: output('--log', log, `${name}.jsonl`, 'JSON log'),
+      metrics: output('--metrics', metrics, `${name}.prom`, 'file of metrics'),
     };
   });
-  const results = junit === undefined ? null : attempt(() => openOutput(junit, files));
-  if (problems.length > 0) throw new InputError([], [...new Set(problems)]);
-  return { plans, junit: results };
+  const results =
+    junit === undefined ? null : attempt(() => openOutput(junit, 'JUnit file', files));
+  if (problems.length === 0) return { plans, junit: results };
+  const outputs = [...plans.flatMap((plan) => [plan.trace, plan.log, plan.metrics]), results];
+  for (const one of outputs) if (one !== null) discard(one);
+  throw new InputError([], [...new Set(problems)]);
 }
 
 /**

@@ -24,6 +24,7 @@ import { playingAgain, storyFor, type WrongStep } from '../../report/index.ts';
 import type { StoryData } from '../../report/story/index.ts';
 import { onDisk } from '../input/index.ts';
 import { Progress } from './progress.ts';
+import { RunFiles } from './run-files.ts';
 import type { RunFlags } from './flags.ts';
 import { packageVersion } from '../../support/package/index.ts';
 import { printable } from '../../support/values/index.ts';
@@ -75,17 +76,17 @@ export async function runOne(
 ): Promise<RunReport> {
   const { io } = session;
   const { seed, open, file } = plan;
-  let { trace } = plan;
+  const files = new RunFiles(plan);
   const prepared = open.prepare(seed);
   prepared.world.checkSize?.();
   const about = { engine: packageVersion(), file, text: open.text, mutants: open.scenario.mutants };
   const memory: Uint8Array[] = [];
-  const sink = sinkOf(plan, flags.verbose > 0 ? memory : null);
+  const sink = sinkOf(plan, files, flags.verbose > 0 ? memory : null);
   const playAgain = playingAgain(open.text, prepared, () => open.prepare(seed));
   const story = storyFor(open, playAgain);
   let world: World | null = null;
   const witness = { begin: (made: World) => void (world = made), afterEvent() {} };
-  const reports = reportsOf(plan);
+  const reports = reportsOf(plan, files);
   const meter = prepared.world.clients === null ? null : new Meter();
   const observers = [witness, story, ...(meter ? [meter] : []), ...reports.observers];
   const progress = new Progress(io, prepared.limits.untilUs);
@@ -106,14 +107,18 @@ export async function runOne(
     const began = io.clock();
     const run = await drain(runInSlices(prepared, options, SLICE), progress);
     reports.end();
-    for (const output of [plan.log, plan.metrics]) if (output !== null) keep(output);
+    files.complete('log', keep);
+    files.complete('metrics', keep);
+    let trace = files.get('trace');
     const needsTrace = run.violation !== null || flags.verbose > 0;
     // A trace that went to a pipe cannot be read back.
     const draft = trace && isOnDisk(trace) ? trace.draft : null;
     const read = () => reopen(draft ? (onDisk(draft) ?? readFileSync(draft)) : again());
     const opened = needsTrace ? read() : null;
     progress.clear();
-    if (trace && !staysDraft(trace, run)) trace = keepTrace(trace, plan.place, session);
+    if (trace && !staysDraft(trace, run))
+      trace = files.complete('trace', (output) => keepTrace(output, plan.place, session));
+    files.report(run.violation !== null, session);
     // The report takes the violation from the trace, and this one ends before it.
     if (opened?.footer?.omitted && run.violation) io.note(`${printable(run.violation.message)}\n`);
     const needs =
@@ -123,7 +128,7 @@ export async function runOne(
     const storyData = story.finish();
     const seconds = (io.clock() - began) / 1000;
     return {
-      plan: { ...plan, trace },
+      plan: { ...plan, trace, log: files.get('log'), metrics: files.get('metrics') },
       prepared,
       run,
       verdict,
@@ -135,6 +140,7 @@ export async function runOne(
     };
   } catch (error) {
     if (error instanceof UsageError) throw error;
+    const trace = files.get('trace');
     const hasTrace = error instanceof EndlessError && world !== null;
     const saved = hasTrace && trace ? keepTrace(trace, spare(plan.place), session).path : null;
     if (saved !== null) io.note(`trace: ${saved}\n`);
@@ -195,17 +201,21 @@ function needsStates({ scenario, text }: Subject): boolean {
 }
 
 /** The observers for --log and --metrics. */
-function reportsOf({ log, metrics }: Plan): { observers: RunObserver[]; end: () => void } {
+function reportsOf(
+  { log, metrics }: Plan,
+  files: RunFiles,
+): { observers: RunObserver[]; end: () => void } {
   const lines = log === null ? null : new TextOutput(log);
   const watch = metrics === null ? null : new Metrics();
-  const writer = lines === null ? null : new LogWriter((line) => lines.write(maskSecrets(line)));
+  const writer =
+    lines === null
+      ? null
+      : new LogWriter((line) => files.write('log', () => lines.write(maskSecrets(line))));
   return {
     observers: [writer, watch].filter((one) => one !== null),
     end() {
-      lines?.end();
-      if (metrics !== null && watch !== null) {
-        writeBytes(metrics, new TextEncoder().encode(watch.text()));
-      }
+      files.write('log', () => lines?.end());
+      files.write('metrics', (output) => writeBytes(output, Buffer.from(watch?.text() ?? '')));
     },
   };
 }
@@ -223,7 +233,8 @@ async function drain(
   }
 }
 
-function sinkOf({ trace, place }: Plan, memory: Uint8Array[] | null): Sink | null {
-  if (trace !== null) return addingSavedBy((part) => writeBytes(trace, part), stampOf(place));
+function sinkOf({ trace, place }: Plan, files: RunFiles, memory: Uint8Array[] | null): Sink | null {
+  const write: Sink = (part) => files.write('trace', (output) => writeBytes(output, part));
+  if (trace !== null) return addingSavedBy(write, stampOf(place));
   return memory === null ? null : (part) => void memory.push(part);
 }

@@ -137,5 +137,5 @@ function noting(report: RunReport, step: RunReport['firstWrongStep'] | null): Ru
 
 /** A pipe has received the run up to the warning, and cannot be written again. */
 function reopened(output: Output | null): Output | null {
-  return output !== null && isOnDisk(output) ? openOutput(output.path) : null;
+  return output !== null && isOnDisk(output) ? openOutput(output.path, output.format) : null;
 }

@@ -2,6 +2,7 @@
 import { basename } from 'node:path';
 import {
   checkPlace,
+  unfinished,
   derivedOwner,
   failuresText,
   failureIn,
@@ -90,7 +91,8 @@ export async function shrinkCommand(
     );
     line.clear();
     const origin = await originOfTrace(given, await openTrace(given));
-    const saved = save({ ...shortest, found: null, origin }, failure.subject, place, session);
+    const where = interruption.isOn ? unfinished(place) : place;
+    const saved = save({ ...shortest, found: null, origin }, failure.subject, where, session);
     report(path, saved, shortest.shrunk ?? first.shrunk, flags, session);
     return interruption.isOn ? ExitCode.interrupted : ExitCode.ok;
   } finally {

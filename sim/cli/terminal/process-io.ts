@@ -1,16 +1,17 @@
 /** The streams, environment and signals of this process. */
 import { constants } from 'node:os';
 import { whileChecking } from '../../history/polling.ts';
-import { ExitCode, ProgressDisplay, signalPoll } from '../../support/io/index.ts';
+import { ExitCode, ProgressDisplay, signalPoll, signalsDelivered } from '../../support/io/index.ts';
 import { codeOf, maskSecrets, readOpen, writingProblem } from '../../support/io/index.ts';
 import type { Io } from './io.ts';
 
 /** Sent by Ctrl-C, by `timeout` or `docker stop`, and by a closed terminal. */
 const endings = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
+const codeOfSignal = (signal: NodeJS.Signals): number => 128 + constants.signals[signal];
+
 export function processIo(): Io {
   const { stdout, stderr, env } = process;
-  let interrupted: number = ExitCode.interrupted;
   for (const stream of [stdout, stderr]) {
     stream.on('error', (error: NodeJS.ErrnoException) => {
       // The reader closed the pipe (`| head`). The command did not finish, so it must not exit with
@@ -35,7 +36,7 @@ export function processIo(): Io {
     (signal) => {
       display.end();
       stderr.write('interrupted: the check of a history has not ended, so nothing more is saved\n');
-      process.exit(128 + constants.signals[signal]);
+      process.exit(codeOfSignal(signal));
     },
   );
   return {
@@ -69,15 +70,16 @@ export function processIo(): Io {
         // Without a listener, the next signal kills the process.
         stop();
         received = signal;
-        interrupted = 128 + constants.signals[signal];
+        process.exitCode = codeOfSignal(signal);
         listener();
       }
       for (const signal of endings) process.on(signal, onSignal);
       whileChecking(poll);
-      return stop;
+      // Node drops a signal that it has not yet delivered when the last listener goes.
+      return () => void signalsDelivered().then(stop);
     },
     exit(code) {
-      process.exitCode = code === ExitCode.interrupted ? interrupted : code;
+      process.exitCode = received === null ? code : codeOfSignal(received);
     },
   };
 }

@@ -12,7 +12,9 @@ export function wrapper(session: Session): (lead: string, text: string) => strin
 
 /** The first lines of a run or a search: what is tested, and its name unless it is the file's. */
 export function headText(what: string, file: string, name: string, session: Session): string {
-  const folded = (text: string): string => wrapped('', text.trimEnd(), widthOf(session)).trimEnd();
+  const printable = (text: string): string => text.replaceAll(/[^\P{Cc}\n]/gu, ' ');
+  const folded = (text: string): string =>
+    wrapped('', printable(text.trimEnd()), widthOf(session)).trimEnd();
   const second = name === parse(file).name ? '' : `${session.paint.dim(folded(name))}\n`;
   return `${session.paint.bold(folded(what))}\n${second}\n`;
 }

@@ -2,7 +2,14 @@
 import { messagesOf } from '../../reasons/index.ts';
 import type { Verdict } from '../../pipeline/index.ts';
 import { firstWrongStepLine, junitText, rareLines, type TestCase } from '../../report/index.ts';
-import { keep, openOutput, writeBytes, type Io } from '../terminal/index.ts';
+import {
+  keep,
+  openOutput,
+  UsageError,
+  writeBytes,
+  type Io,
+  type Output,
+} from '../terminal/index.ts';
 
 type Outcome = Pick<TestCase, 'kind' | 'lines'>;
 
@@ -38,6 +45,17 @@ function caseOfVerdict(verdict: Verdict): Outcome {
   return { kind: KINDS[outcome], lines };
 }
 
+/** A file that cannot be written must not hide a violation, so it is an error only for a pass. */
+export function keepJunit(output: Output, cases: readonly TestCase[], io: Io): void {
+  try {
+    writeBytes(output, new TextEncoder().encode(junitText(cases)));
+    keep(output);
+  } catch (error) {
+    if (!(error instanceof UsageError) || cases.every(({ kind }) => kind === 'passed')) throw error;
+    io.note(`${error.message}\n`);
+  }
+}
+
 /**
  * Does the work, and writes its verdict to `path`, if there is one. An error is written too, so
  * that CI never reads the file of an earlier pass.
@@ -49,12 +67,11 @@ export async function withJunit<Result extends { readonly verdict: Verdict }>(
   work: () => Promise<Result>,
 ): Promise<Result> {
   if (path === undefined) return work();
-  const output = openOutput(path, [about.file]);
+  const output = openOutput(path, 'JUnit file', [about.file]);
   const began = io.clock();
   const write = (outcome: Outcome): void => {
     const seconds = (io.clock() - began) / 1000;
-    writeBytes(output, new TextEncoder().encode(junitText([{ ...about, seconds, ...outcome }])));
-    keep(output);
+    keepJunit(output, [{ ...about, seconds, ...outcome }], io);
   };
   const result = await work().catch((error: unknown) => {
     write({ kind: 'error', lines: [error instanceof Error ? error.message : String(error)] });

@@ -13,7 +13,7 @@ type CoveredVerdict = Verdict & { readonly covered?: Covered };
 
 export function writeVerdict({ env }: Io, verdict: CoveredVerdict): void {
   const path = env[VERDICT_FILE];
-  if (path) writeWhole(path, JSON.stringify(maskedValue(verdict)));
+  if (path) writeWhole(path, 'verdict', JSON.stringify(maskedValue(verdict)));
 }
 
 /** Null if the command ended without a verdict, as it does for an invalid scenario. */

@@ -36,6 +36,15 @@ const textWriters: Readonly<Record<Exclude<Format, 'msgpack' | 'vitest'>, Writer
   shiviz: (trace) => [traceShiviz(trace)],
 };
 
+const FILE_FORMATS = {
+  text: 'text export',
+  jsonl: 'JSON export',
+  mermaid: 'diagram',
+  shiviz: 'ShiViz export',
+  msgpack: 'MessagePack export',
+  vitest: 'code',
+} as const;
+
 const NO_TEST =
   "the trace's scenario alone violates no invariant, so it cannot be exported as a test; " +
   'use schism replay to reproduce the recorded events';
@@ -61,7 +70,7 @@ export async function exportCommand(
   if (format === 'msgpack') {
     if (out === undefined)
       throw new UsageError('--format msgpack is binary; name a file with --out');
-    writeWhole(out, messagePackParts(trace), [path]);
+    writeWhole(out, FILE_FORMATS[format], messagePackParts(trace), [path]);
   } else {
     const test = format === 'vitest' ? await traceVitest(trace, out ?? null) : '';
     if (test === null) {
@@ -70,7 +79,7 @@ export async function exportCommand(
     }
     const pieces = format === 'vitest' ? [test] : textWriters[format](trace);
     if (out === undefined) await printAll(pieces, format === 'vitest', session);
-    else writeWhole(out, pieces, [path]);
+    else writeWhole(out, FILE_FORMATS[format], pieces, [path]);
   }
   return isWhole ? ExitCode.ok : ExitCode.usage;
 }

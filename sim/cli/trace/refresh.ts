@@ -16,7 +16,7 @@ import type { Subject } from '../../load/run/index.ts';
 import { replayPrepared, type Trace } from '../../trace/index.ts';
 import { ExitCode, Interruption, UsageError } from '../terminal/index.ts';
 import type { Session } from '../terminal/index.ts';
-import { nextTurn } from '../../support/io/index.ts';
+import { signalsDelivered } from '../../support/io/index.ts';
 import type { RefreshFlags } from './flags.ts';
 import { authorizeCode, readTraceFile } from '../input/index.ts';
 import { defaultJobs } from '../../support/threads/index.ts';
@@ -47,13 +47,13 @@ export async function refreshCommand(
   const interruption = new Interruption(io, 'the traces refreshed so far are saved');
   try {
     for (const { path, trace } of traces) {
-      if (interruption.isOn) return ExitCode.interrupted;
       const { outcome, text, files } = await refreshed(trace, interruption.signal);
+      await signalsDelivered();
+      // The search for the failure may have been cut short, so its answer means nothing.
+      if (interruption.isOn) return ExitCode.interrupted;
       counts[outcome]++;
       if (files !== null && flags.dryRun !== true) refreshArtifacts(path, trace, files, session);
       io.print(`${signs[outcome]} ${path}: ${text}\n`);
-      // Node delivers signals only between ticks of the event loop.
-      await nextTurn();
     }
   } finally {
     interruption.ignore();

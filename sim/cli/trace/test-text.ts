@@ -6,6 +6,7 @@ import { draftOf } from '../../load/run/index.ts';
 import { moduleNamedIn, setting, stateMachineIn } from '../../scenario/index.ts';
 import { knownSecrets, maskSecrets, secretReferrer, writtenPath } from '../../support/io/index.ts';
 import { TIMEOUT } from '../../support/test-runner/index.ts';
+import { printable } from '../../support/values/index.ts';
 import type { Trace } from '../../trace/index.ts';
 import { UsageError } from '../terminal/index.ts';
 import { knownIn, openTrace, publicNames, recheck } from '../../pipeline/index.ts';
@@ -31,17 +32,24 @@ export async function traceVitest(trace: Trace, out: string | null): Promise<str
   const module = named !== null && (isCore(named) || isClassFile(named)) ? null : named;
   const given = ['scenario', 'failure', ...(module === null ? [] : ['protocol'])];
   const title = `${violation.invariant} holds: ${subject.scenario.name}`;
+  const message = printable(maskSecrets(violation.message)).replaceAll('*/', '* /');
+  const literal = text
+    .trim()
+    .replaceAll(/[\\`]|\$\{/g, String.raw`\$&`)
+    .replaceAll('\r', '\\r');
   return [
-    `/** Regression test for: ${maskSecrets(violation.message).replaceAll('*/', '* /')}. */`,
+    `/** Regression test for: ${message}. */`,
     "import { test } from 'vitest';",
     "import { assertFixed } from 'schism/property';",
-    ...(module === null ? [] : [`import * as protocol from ${quoted(seenFrom(out, module))};`]),
+    ...(module === null
+      ? []
+      : [`import * as protocol from ${JSON.stringify(seenFrom(out, module))};`]),
     '',
-    `const scenario = \`\n${text.trim().replaceAll(/[\\`]|\$\{/g, String.raw`\$&`)}\n\`;`,
+    `const scenario = \`\n${literal}\n\`;`,
     '',
     `const failure = ${JSON.stringify(past, null, 2)};`,
     '',
-    `test(${quoted(title)}, async () => {`,
+    `test(${JSON.stringify(title)}, async () => {`,
     `  await assertFixed(${given.join(', ')});`,
     `}, ${TIMEOUT});`,
     '',
@@ -60,8 +68,4 @@ function isFromEnvironment(variable: string, secret: string): boolean {
 function seenFrom(out: string | null, module: string): string {
   if (out === null) return module;
   return writtenPath(dirname(out), module);
-}
-
-function quoted(text: string): string {
-  return `'${text.replaceAll(/[\\']/g, String.raw`\$&`).replaceAll('\n', String.raw`\n`)}'`;
 }

@@ -19,7 +19,7 @@ export async function deliverPage(
     const { servePages } = await import('./server.ts');
     return servePages([{ path: 'index.html', text: () => page }], flags, session);
   }
-  writeWhole(flags.html, page, inputs);
+  writeWhole(flags.html, 'page', page, inputs);
   session.io.print(`${flags.html}\n`);
   return ExitCode.ok;
 }

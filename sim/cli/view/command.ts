@@ -66,7 +66,7 @@ export async function viewCommand(
     return serve(paths, { ...source, story, forks, restored }, flags, session);
   }
   const traces = files.map((file) => embedded(file.path, file.store.bytes, file));
-  writeWhole(flags.html, pageOf({ traces, ...source, story: story() }), paths);
+  writeWhole(flags.html, 'page', pageOf({ traces, ...source, story: story() }), paths);
   session.io.print(`${flags.html}\n`);
   return ExitCode.ok;
 }

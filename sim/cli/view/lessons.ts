@@ -1,6 +1,7 @@
 /** `schism view --lessons`: lists the lessons, or opens a lesson, a folder or the course. */
 import { join } from 'node:path';
 import { courseOf, lessonPage, pageName, play, siteOf } from '../../report/viewer/index.ts';
+import { checkReplaceable, type Format } from '../../support/io/index.ts';
 import type { LessonEntry, Played, SiteFile } from '../../report/viewer/index.ts';
 import { printable } from '../../support/values/index.ts';
 import { InputError } from '../input/index.ts';
@@ -77,7 +78,11 @@ async function deliverSite(
   if (/\.html?$/i.test(html)) {
     throw new UsageError('--html: these lessons become several pages; name a folder');
   }
-  for (const { path, text } of pages) writeWhole(join(html, path), text());
+  const formatOf = (path: string): Format =>
+    path.endsWith('.html') ? 'page' : 'script of the viewer';
+  // Half of a course would have dead links.
+  for (const { path } of pages) checkReplaceable(join(html, path), formatOf(path));
+  for (const { path, text } of pages) writeWhole(join(html, path), formatOf(path), text());
   session.io.print(`${join(html, 'index.html')}\n`);
   return ExitCode.ok;
 }

@@ -91,7 +91,7 @@ function listen(flags: ViewFlags, { io }: Session, reply: Answer): Promise<ExitC
     io.onInterrupt(() => {
       server.close();
       server.closeAllConnections();
-      resolve(ExitCode.ok);
+      resolve(ExitCode.interrupted);
     });
   });
 }

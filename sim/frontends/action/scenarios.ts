@@ -1,8 +1,8 @@
 /** Passes each scenario to the command line, and keeps the files of those that do not pass. */
-import { cpSync, mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, rmdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
-import { ExitCode, isFolder } from '../../cli/terminal/index.ts';
+import { ExitCode, filesOf, isFolder, ownFormatOf } from '../../cli/terminal/index.ts';
 import { readVerdict, VERDICT_FILE } from '../../cli/testing/index.ts';
 import type { Inputs } from './inputs.ts';
 
@@ -39,13 +39,24 @@ export async function testScenarios(
 
     const result = await runForVerdict(schism, [inputs.command, ...flags, '--', file]);
     results.push({ ...result, file });
-    if (result.code === ExitCode.ok) rmSync(out, { recursive: true, force: true });
+    if (result.code === ExitCode.ok) removeOwnFiles(out);
     else if (regressions && isFolder(regressions)) {
       // New files reach the author with the traces.
-      cpSync(regressions, join(inputs.traces, 'regressions', stem), { recursive: true });
+      cpSync(regressions, join(inputs.traces, 'regressions', stem), {
+        recursive: true,
+        force: false,
+      });
     }
   }
   return results;
+}
+
+/** The folder stays if the user has a file in it. */
+function removeOwnFiles(folder: string): void {
+  const paths = filesOf(folder).map((name) => join(folder, name));
+  const own = paths.filter((path) => ownFormatOf(path) !== null);
+  for (const path of own) rmSync(path);
+  if (isFolder(folder) && own.length === paths.length) rmdirSync(folder);
 }
 
 async function runForVerdict(

@@ -1,7 +1,15 @@
 /** Groups failing runs into findings, and compares them with earlier campaigns. */
 import { failureId, isFormerKey, type Alias } from '../../engine/index.ts';
 import { printable } from '../../report/index.ts';
-import { digest, idOf, shrinkJob, type Failure, type Job, type Shrunk } from './records.ts';
+import {
+  digest,
+  idOf,
+  shrinkJob,
+  type Failure,
+  type Job,
+  type Kept,
+  type Shrunk,
+} from './records.ts';
 
 /** Failing runs with the same scenario, the same violation, and the same shape after shrinking. */
 export interface Finding {
@@ -34,6 +42,8 @@ export interface Finding {
   readonly job: Job;
   /** The shortest shrunk run, or null if there is none yet. */
   readonly shrunk: Shrunk | null;
+  /** All recorded runs of this shape. The files on disk may still be those of a longer one. */
+  readonly runs: readonly Kept[];
 }
 
 type Names = Pick<Finding, 'violation' | 'warnings'>;
@@ -41,7 +51,7 @@ type Names = Pick<Finding, 'violation' | 'warnings'>;
 /** `variant`: a known violation with a new shape. */
 export type Novelty = 'new' | 'variant' | 'known';
 
-type Example = Omit<Finding, 'failures' | 'warnings' | 'legacy'>;
+type Example = Omit<Finding, 'failures' | 'warnings' | 'legacy' | 'runs'>;
 
 /** The result does not depend on the order in which runs are added. */
 export class Findings {
@@ -49,6 +59,7 @@ export class Findings {
   private readonly examples = new Map<string, Example>();
   /** For each violation, the early warnings that have led to it. */
   private readonly warnings = new Map<string, Set<string>>();
+  private readonly runs = new Map<string, Kept[]>();
   private readonly legacyNames = new Map<string, string>();
 
   /** Unexpected findings come first. */
@@ -80,7 +91,8 @@ export class Findings {
     const failures = counts.reduce((sum, count) => sum + count, 0);
     const legacyOf = (name: string): string => this.legacyNames.get(name) ?? name;
     const legacy = { violation: legacyOf(example.violation), warnings: warnings.map(legacyOf) };
-    return { ...example, warnings, legacy, failures: Math.max(1, failures) };
+    const runs = this.runs.get(example.id) ?? [];
+    return { ...example, runs, warnings, legacy, failures: Math.max(1, failures) };
   }
 
   private offer(job: Job, run: Failure | Shrunk, shrunk: Shrunk | null): string {
@@ -111,6 +123,7 @@ export class Findings {
       job,
       shrunk,
     };
+    if (shrunk?.kept) this.runs.set(id, [...(this.runs.get(id) ?? []), shrunk.kept]);
     const best = this.examples.get(id);
     if (best === undefined || isBetter(example, best)) this.examples.set(id, example);
     return violation;

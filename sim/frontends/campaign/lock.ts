@@ -1,8 +1,8 @@
 /** Lets only one process write a campaign at a time. The lock of a killed process is ignored. */
 import { existsSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
-import { join } from 'node:path';
-import { isAlive } from '../../support/io/index.ts';
+import { dirname, join } from 'node:path';
+import { ignoreInGit, isAlive } from '../../support/io/index.ts';
 import { CampaignError } from './records.ts';
 
 /** We cannot check whether a process on another host is alive, so it must renew its lock. */
@@ -18,10 +18,14 @@ export class Lock {
     const holder = lockHolder(folder);
     if (holder !== null) throw new CampaignError(`${folder} is in use by ${holder}: stop it first`);
     writeFileSync(this.path, self);
+    ignoreInGit(this.path);
   }
 
   /** Throws if another process has taken the lock, which can happen while this one is suspended. */
   renew(): void {
+    const folder = dirname(this.path);
+    if (!existsSync(folder))
+      throw new CampaignError(`${folder} was removed while its campaign ran`);
     if (!this.isHeld()) throw new CampaignError(`${this.path} is no longer held by this process`);
     utimesSync(this.path, new Date(), new Date());
   }

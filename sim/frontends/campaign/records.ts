@@ -9,6 +9,7 @@ import type { Reason } from '../../reasons/index.ts';
 import type { RareNeed } from '../../report/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
 import { strictValue } from '../../scenario/index.ts';
+import { storySchema } from '../../trace/index.ts';
 
 const scenarioParts = z.object({
   faults: z.array(z.object({})),
@@ -135,8 +136,6 @@ const played = z.object({
   cpuMs: z.number(),
 });
 
-const moment = z.object({ at: z.number(), text, details: z.array(text).readonly() });
-
 /** Everything needed to write a finding's files, because the code may have changed by then. */
 const kept = z.object({
   text,
@@ -146,13 +145,7 @@ const kept = z.object({
   /** The story and the causes, as text. */
   story: text,
   writeUp: z.object({ markdown: text, log: text }).nullable().exactOptional(),
-  tale: z
-    .object({
-      moments: z.array(moment).readonly(),
-      ending: moment,
-      nodeIds: z.array(text).readonly(),
-    })
-    .exactOptional(),
+  tale: storySchema.exactOptional(),
 });
 
 const shrunk = z.object({
@@ -221,6 +214,7 @@ export type Manifest = z.infer<typeof manifestSchema>;
 export type Job = z.infer<typeof jobSchema>;
 export type Failure = z.infer<typeof failure>;
 export type BatchResult = z.infer<typeof played>;
+export type Kept = z.infer<typeof kept>;
 export type Shrunk = z.infer<typeof shrunk>;
 export type Lost = z.infer<typeof lost>;
 export type JobResult = z.infer<typeof outcomeSchema>;

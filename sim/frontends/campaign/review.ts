@@ -1,6 +1,6 @@
 /** The data behind every campaign report: findings compared with earlier ones, and the verdict. */
-import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync } from 'node:fs';
+import { join, relative } from 'node:path';
 import { hasFact } from '../../engine/index.ts';
 import { ExitCode, quoted, VERDICT_CODES, type Style } from '../../support/io/index.ts';
 import {
@@ -12,7 +12,6 @@ import {
   warningPlace,
   withWarningRuns,
   withWrongStep,
-  writeArtifacts,
   type Place,
   type Verdict,
   type ViolationSummary,
@@ -22,19 +21,19 @@ import {
   faultModelNote,
   isOutsideFaultModel,
   recheckCommand,
-  replayStory,
   writeUpPaths,
   type ArtifactPaths,
 } from '../../report/index.ts';
 import { askedBy, described, type Reason } from '../../reasons/index.ts';
 import { count } from '../../report/story/index.ts';
 import { knownEntriesOf, mayBeEntryFor } from '../../scenario/index.ts';
-import { isSameRun, readTrace } from '../../trace/index.ts';
+import { readTrace } from '../../trace/index.ts';
 import { goneFindings, noveltyOf, type Finding, type Novelty } from './findings.ts';
+import { copyUsersWork, filesAt, writeRun } from './finding-files.ts';
 import { traceOf } from './finding-trace.ts';
 import { lockHolder } from './lock.ts';
 import { searchFlags } from './options.ts';
-import { digest, type Manifest } from './records.ts';
+import { digest, type Kept, type Manifest } from './records.ts';
 import type { Summary } from './summary.ts';
 
 /** For each scenario, the earlier campaigns whose findings count as known. */
@@ -166,28 +165,40 @@ export class Review {
     return isOurs ? ExitCode.internal : VERDICT_CODES[outcome];
   }
 
-  /** Writes the trace, scenario and reports from the journal, replacing existing files. */
+  /** Writes the trace, scenario and reports from the journal. */
   keep(finding: Finding): Reviewed {
     const { kept = null } = finding.shrunk ?? {};
     if (kept !== null) {
-      const place = { name: finding.id, out: `${this.stemOf(finding)}.msgpack` };
       const bytes = traceOf(finding, kept.trace, this.summary);
-      const { tale: storyData = replayStory(bytes), writeUp = null } = kept;
-      writeArtifacts({ ...kept, bytes, storyData, writeUp }, place, this.style);
+      writeRun(this.traceFileOf(finding), { kept, bytes }, finding.runs, this.style);
     }
     return this.reviewed(finding);
   }
 
   /** Writes the files of each warning's run from the journal. */
   keepWarnings(): void {
-    for (const [file, { warningRuns }] of this.summary.scenarios) {
-      for (const [id, { kept }] of warningRuns) {
-        if (kept === null) continue;
-        const { tale: storyData = null, writeUp = null } = kept;
-        const artifacts = { ...kept, bytes: Buffer.from(kept.trace, 'base64'), storyData, writeUp };
-        writeArtifacts(artifacts, this.placeOfWarning(file, id), this.style);
-      }
+    for (const { path, kept } of this.warningFiles()) {
+      writeRun(path, { kept, bytes: Buffer.from(kept.trace, 'base64') }, [], this.style);
     }
+  }
+
+  /** For a merged campaign, before its files are written. `parts` are the folders of its parts. */
+  takeUsersWork(parts: readonly string[]): void {
+    const files = [
+      ...this.summary.findings.all.map((one) => ({ path: this.traceFileOf(one), runs: one.runs })),
+      ...this.warningFiles().map(({ path, kept }) => ({ path, runs: [kept] })),
+    ];
+    for (const { path, runs } of files) {
+      for (const part of parts) copyUsersWork(join(part, relative(this.folder, path)), path, runs);
+    }
+  }
+
+  private warningFiles(): { path: string; kept: Kept }[] {
+    return [...this.summary.scenarios].flatMap(([file, { warningRuns }]) =>
+      [...warningRuns].flatMap(([id, { kept }]) =>
+        kept === null ? [] : { path: `${stemOf(this.placeOfWarning(file, id))}.msgpack`, kept },
+      ),
+    );
   }
 
   private warningRun(file: string, id: string): WarningRun | null {
@@ -207,7 +218,7 @@ export class Review {
   }
 
   private reviewed(finding: Finding): Reviewed {
-    const paths = this.pathsOf(finding);
+    const paths = finding.shrunk?.kept ? filesAt(this.traceFileOf(finding)) : null;
     const { job } = finding;
     const search = `search ${quoted(job.file)}${searchFlags(job, this.summary.manifest)}`;
     const replay = `${this.style.call} ${paths ? `replay ${quoted(paths.trace)}` : search}`;
@@ -218,25 +229,8 @@ export class Review {
     return { ...finding, novelty, paths, replay, recheck, outsideNote };
   }
 
-  /** Null unless the trace on disk matches the one in the journal. */
-  private pathsOf(finding: Finding): ArtifactPaths | null {
-    const [trace, scenario = null, page = null] = ['msgpack', 'yaml', 'html']
-      .map((ending) => `${this.stemOf(finding)}.${ending}`)
-      .map((path) => (existsSync(path) ? path : undefined));
-    const kept = finding.shrunk?.kept;
-    if (trace === undefined || !kept) return null;
-    if (!isSameRun(readFileSync(trace), Buffer.from(kept.trace, 'base64'))) return null;
-    const texts = Object.entries(writeUpPaths(trace)).filter(([, path]) => existsSync(path));
-    return {
-      trace,
-      scenario: kept.hasSchedule ? scenario : null,
-      page,
-      ...Object.fromEntries(texts),
-    };
-  }
-
-  private stemOf({ job, id }: Finding): string {
-    return join(this.folder, 'findings', `${safeName(baseNameOf(job.file))}-${id}`);
+  private traceFileOf({ job, id }: Finding): string {
+    return join(this.folder, 'findings', `${safeName(baseNameOf(job.file))}-${id}.msgpack`);
   }
 }
 

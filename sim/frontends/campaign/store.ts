@@ -2,6 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { ignoreInGit } from '../../support/io/index.ts';
 import { Journal, readJournal } from './journal.ts';
 import type { Entry, Manifest } from './records.ts';
 import { Summary } from './summary.ts';
@@ -37,6 +38,7 @@ export function createCampaign(
     if (path === journalOf(folder)) for (const entry of entries) journal.append(entry);
     journal.sync();
     journal.close();
+    ignoreInGit(path);
   }
   return { folder, manifest };
 }

@@ -1,7 +1,7 @@
 /** The error that a `simulate` test fails with, and the files that its trace needs. */
 import { readFileSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
-import { noteText, tryToWrite, table, writtenPath, type Style } from '../../support/io/index.ts';
+import { noteText, table, writtenPath, type Style } from '../../support/io/index.ts';
 import { failuresText, folderOf, moreTimeText, saveImported } from '../../pipeline/index.ts';
 import type { Place, SavedFailure, TestResult } from '../../pipeline/index.ts';
 import { rulesModule } from '../../programs/cluster/index.ts';
@@ -80,8 +80,9 @@ export async function namingTest(subject: Subject, test: Test): Promise<Subject>
 /** Copies a client function out of the cache, which is not shared along with the trace. */
 function copyOfClient({ scenario: { client } }: Subject, place: Place): Edit[] {
   if (client === undefined || !client.includes('node_modules/.cache/')) return [];
-  const path = writtenPath('.', join(folderOf(place), basename(client)));
-  return tryToWrite(path, readFileSync(client, 'utf8')) ? [{ path: ['client'], value: path }] : [];
+  const name = join(folderOf(place), basename(client, '.cjs'));
+  const path = saveImported(readFileSync(client, 'utf8'), 'cjs', place, name);
+  return path === null ? [] : [{ path: ['client'], value: writtenPath('.', path) }];
 }
 
 /** How often each test of this process has called `simulate`. */

@@ -195,7 +195,7 @@ export class Regressions {
     const path = join(this.folder, `${name}-${hash}${ENDING}`);
     if (existsSync(path)) return;
     try {
-      writeWhole(path, text);
+      writeWhole(path, 'new file', text);
       this.tell(`${path}: added; commit it, and later runs try this failure first`);
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;

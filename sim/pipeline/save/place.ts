@@ -1,15 +1,16 @@
 /**
  * Names the files of a run, for every entry point. Only the test that has saved a failure replaces
- * it, unless the user names that very file. Any other run gets a number: `raft-3-2.msgpack`.
+ * it, unless the user names that very file. Any other run gets a number: `raft-3-2.msgpack`. So
+ * does one whose files would take the place of the user's.
  */
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { mayViolate, wantsViolation } from '../../evidence/index.ts';
 import { expectationOf, type Scenario } from '../../scenario/index.ts';
-import { isFolder, relativePath, withFileBytes } from '../../support/io/index.ts';
-import { hasViolation, readEnds, textHash } from '../../trace/index.ts';
+import { isFolder, relativePath } from '../../support/io/index.ts';
+import { hasViolation, textHash } from '../../trace/index.ts';
 import type { SavedBy, TraceEnds } from '../../trace/index.ts';
-import { editedBeside, sourceOf } from './edits.ts';
+import { savedTrace, sourceOf, usersFileAt } from './edits.ts';
 
 /** A test. It stays the same one when its scenario or its code is edited. */
 export interface Owner {
@@ -36,6 +37,8 @@ export interface Place {
   readonly suffix?: string;
   /** Without one, no failure in a folder is replaced. */
   readonly owner?: Owner | undefined;
+  /** The run is not shrunk yet, or was interrupted. It replaces no finished failure. */
+  readonly isUnfinished?: true;
 }
 
 /** With another value of one of these, a command tests something else. `input` is that of `-`. */
@@ -98,39 +101,68 @@ export function folderOf(place: Place): string {
   return named === null ? (place.out ?? 'out') : dirname(named);
 }
 
-/** The path of the files without their endings. It is certain only under the folder's lock. */
-export function stemOf(place: Place): string {
+/**
+ * The path of the files without their endings. It is certain only under the folder's lock. `tell`
+ * gets a line if a file of the user's has decided it.
+ */
+export function stemOf(place: Place, tell?: (line: string) => void): string {
   const { suffix = '' } = place;
-  const named = namedFile(place);
-  if (named !== null) return named.replace(/\.msgpack$/, '') + suffix;
-  const isUsable = (stem: string): boolean => !isTaken(stem) || isOwn(stem, place);
+  const named = namedFile(place)?.replace(/\.msgpack$/, '');
   for (let n = 1; ; n++) {
-    const stem = numbered(place, n);
-    if (isUsable(stem) && (suffix === '' || isUsable(stem + suffix))) return stem + suffix;
+    const stem = named === undefined ? numbered(place, n) : named + (n === 1 ? '' : `-${n}`);
+    if (named !== undefined && n === 1) {
+      if (!losesFinished(tracePathOf(place, stem + suffix), place)) return stem + suffix;
+      continue;
+    }
+    const stems = [...new Set([stem, stem + suffix])];
+    const isFree = stems.every((one) => isUsable(one, place));
+    if (!isFree && savedTrace(`${stem}.msgpack`) !== null) continue;
+    const users = stems.map(usersFileAt).find((file) => file !== null);
+    if (users !== undefined) tell?.(`${users} stays, because it may have edits of yours\n`);
+    else if (isFree) return stem + suffix;
   }
 }
 
-/** For a run without a verdict, which replaces not even a failure of its own test. */
+/** `run` writes its trace under the very name that the user gives, even without the ending. */
+function tracePathOf(place: Place, stem: string): string {
+  return namedFile(place) === stem && !existsSync(`${stem}.msgpack`) ? stem : `${stem}.msgpack`;
+}
+
+/** For a run without a verdict, which replaces no failure at all. */
 export function spare(place: Place): Place {
-  return { ...place, owner: undefined };
+  return { ...unfinished(place), owner: undefined };
+}
+
+/** For a failure that is not shrunk to the end. */
+export function unfinished(place: Place): Place {
+  return { ...place, isUnfinished: true };
+}
+
+function losesFinished(path: string, { isUnfinished, owner }: Place): boolean {
+  const footer = isUnfinished && savedTrace(path)?.footer;
+  if (!footer || !hasViolation(footer)) return false;
+  return owner === undefined || footer.savedBy?.isUnfinished !== true;
+}
+
+function isUsable(stem: string, place: Place): boolean {
+  return !isTaken(stem) || (isOwn(stem, place) && !losesFinished(`${stem}.msgpack`, place));
 }
 
 function numbered(place: Place, n: number): string {
   return join(folderOf(place), safeName(place.name) + (n === 1 ? '' : `-${n}`));
 }
 
-/** Any run may replace a plain pass. A scenario is that of a finding, or else the user's own. */
+/** Any run may replace a plain pass. A scenario is that of a finding or a witness. */
 function isTaken(stem: string): boolean {
   if (existsSync(`${stem}.yaml`)) return true;
   const footer = savedTrace(`${stem}.msgpack`)?.footer;
   return footer ? hasViolation(footer) : existsSync(`${stem}.msgpack`);
 }
 
-/** Whether the test of `place` has saved the files with this stem, and they are unedited. */
+/** Whether the test of `place` has saved the files with this stem. */
 export function isOwn(stem: string, place: Place): boolean {
   const saved = savedTrace(`${stem}.msgpack`);
   if (saved === null || place.owner === undefined) return false;
-  if (editedBeside(`${stem}.msgpack`, saved) !== null) return false;
   const test = saved.footer?.savedBy?.test;
   if (test !== undefined) return test === stampOf(place).test || isExpectedByBoth(saved, place);
   return place.owner.hasMade?.(saved) ?? false;
@@ -144,13 +176,12 @@ function isExpectedByBoth({ footer }: TraceEnds, place: Place): boolean {
   return mayViolate(expectationOf(scenario), violation.invariant);
 }
 
-/** Null if the file is missing, or is no trace. */
-export function savedTrace(path: string): TraceEnds | null {
-  return withFileBytes(path, readEnds);
-}
-
 /** What a trace records of its test. Paths and options are hashed, because traces are shared. */
 export function stampOf(place: Place): SavedBy {
+  return { ...ownerStampOf(place), ...(place.isUnfinished && { isUnfinished: true }) };
+}
+
+function ownerStampOf(place: Place): SavedBy {
   if (place.owner === undefined) return {};
   const { command, seed, file, source, options, scenario } = place.owner;
   const shown = command === undefined || seed === undefined ? {} : { command, seed };

@@ -1,14 +1,16 @@
 /** Saves a failure before it is shrunk, so that it stays if the process is killed. */
+import { rmSync } from 'node:fs';
 import { aside } from '../../engine/index.ts';
 import { replayStory } from '../../report/index.ts';
 import type { StoryData } from '../../report/story/index.ts';
-import { maskedValue, UsageError } from '../../support/io/index.ts';
-import { withStory } from '../../trace/index.ts';
+import { maskedValue, ownFormatOf, UsageError } from '../../support/io/index.ts';
+import { readEnds, withStory } from '../../trace/index.ts';
 import type { Failure } from '../failure.ts';
 import { recordAsPlayed } from './as-played.ts';
 import { recordFailure } from './record.ts';
 import type { Place } from './place.ts';
-import { saveTrace } from './trace-files.ts';
+import { savedTrace } from './edits.ts';
+import { addToTrace, saveTrace } from './trace-files.ts';
 
 export interface FoundTrace {
   readonly path: string;
@@ -16,13 +18,25 @@ export interface FoundTrace {
   readonly bytes: Uint8Array;
 }
 
-/** Writes the trace, which `save` later replaces. Null if that fails. */
+/** Writes the provisional trace. `place` comes from `unfinished`. Null if that fails. */
 export function saveFound(failure: Failure, place: Place): FoundTrace | null {
   const run = { failure, shrunk: null };
   // To play the steps takes fewer runs than to write them as a schedule.
   const played = failure.timeline === undefined ? aside(() => recordAsPlayed(run)) : null;
   const kept = played ?? recordFailure(run);
   return kept && tryToSave(kept.bytes, place);
+}
+
+/** Call it once the finished failure is saved. That may have replaced the file already. */
+export function removeFound({ path, bytes }: FoundTrace): void {
+  const run = readEnds(bytes);
+  if (run === null) return;
+  addToTrace(path, run, () => {
+    if (savedTrace(path)?.footer?.savedBy?.isUnfinished !== true) return;
+    rmSync(path, { force: true });
+    const rules = path.replace(/msgpack$/, 'rules.mjs');
+    if (ownFormatOf(rules) === 'code') rmSync(rules, { force: true });
+  });
 }
 
 function tryToSave(bytes: Uint8Array, place: Place): FoundTrace | null {

@@ -14,10 +14,10 @@ import {
   openOutput,
   plainStyle,
   UsageError,
-  writeWhole,
+  tryToWrite,
   type Style,
 } from '../../support/io/index.ts';
-import { isFile, maskedValue, RunError, withFolderLock } from '../../support/io/index.ts';
+import { isSameFile, maskedValue, RunError, withFolderLock } from '../../support/io/index.ts';
 import { packageVersion } from '../../support/package/index.ts';
 import { movedText } from '../../load/registry/index.ts';
 import {
@@ -26,7 +26,6 @@ import {
   rareNeeds,
   replayStory,
   storyFor,
-  reportsBeside,
   saveWriteUp,
   needLines,
   shrinkText,
@@ -47,7 +46,7 @@ import { withoutDrawnFaults } from '../find/fault-model.ts';
 import { warningsIn } from '../find/early-warnings.ts';
 import { firstWrongStep } from '../find/follow-through.ts';
 import { addLogToError, type LoggedRun } from './inconclusive-log.ts';
-import { scenarioBeside } from './edits.ts';
+import { editedBeside, ownBeside } from './edits.ts';
 import { beside, stemOf, type Place } from './place.ts';
 import { addToTrace, replaceTrace, saveTrace } from './trace-files.ts';
 import type { FinallyExamined } from '../explain/harm.ts';
@@ -68,7 +67,9 @@ interface Artifacts extends Pick<Recording, 'text' | 'hasSchedule' | 'bytes'> {
 /** Throws if the files cannot be written or would replace `input`. Call it before the work. */
 export function checkPlace(place: Place, input: string): void {
   const stem = stemOf(place);
-  for (const path of [`${stem}.yaml`, `${stem}.msgpack`]) discard(openOutput(path, [input]));
+  if (isSameFile(`${stem}.yaml`, input))
+    throw new UsageError(`cannot write ${stem}.yaml: the command reads it; name another file`);
+  discard(openOutput(`${stem}.msgpack`, 'trace', [input]));
 }
 
 /**
@@ -82,8 +83,12 @@ export function writeArtifacts(
   hasPage = true,
 ): ArtifactPaths | null {
   try {
-    return saveTrace(toldBytes(artifacts), place, { hasScenario: artifacts.hasSchedule }, (trace) =>
-      writeBeside(trace, artifacts, style, hasPage),
+    return saveTrace(
+      toldBytes(artifacts),
+      place,
+      { hasScenario: artifacts.hasSchedule },
+      (trace) => writeBeside(trace, artifacts, style, hasPage),
+      (line) => style.io.note(line),
     );
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
@@ -92,12 +97,15 @@ export function writeArtifacts(
   }
 }
 
-/** Replaces the trace `old`, and those of its files that exist. They stay with their test. */
+/** Replaces the trace `old`, and its unedited files. They stay with their test. */
 export function refreshArtifacts(path: string, old: Trace, fresh: Artifacts, style: Style): void {
   withFolderLock(dirname(path), () => {
-    const { page, markdown } = reportsBeside(path);
-    const hasScenario = fresh.hasSchedule && isFile(scenarioBeside(path, old) ?? '');
-    replaceTrace(path, withSavedBy(toldBytes(fresh), { ...old.footer?.savedBy, hasScenario }));
+    const [page, markdown] = [ownBeside(path, 'html'), ownBeside(path, 'md')];
+    const hasScenario = fresh.hasSchedule && ownBeside(path, 'yaml') !== null;
+    const edited = editedBeside(path, old);
+    if (edited !== null) style.io.note(`${edited} stays, because it may have edits of yours\n`);
+    const { isUnfinished: _, ...test } = old.footer?.savedBy ?? {};
+    replaceTrace(path, withSavedBy(toldBytes(fresh), { ...test, hasScenario }));
     const texts = markdown === null ? null : fresh.writeUp;
     writeBeside(path, { ...fresh, hasSchedule: hasScenario, writeUp: texts }, style, page !== null);
   });
@@ -122,8 +130,11 @@ function writeBeside(
   style: Style,
   hasPage: boolean,
 ): ArtifactPaths {
-  const scenario = hasSchedule ? `${trace.replace(/\.msgpack$/, '')}.yaml` : null;
-  if (scenario !== null) writeWhole(scenario, movedText(text, '.', dirname(scenario)));
+  const file = `${trace.replace(/\.msgpack$/, '')}.yaml`;
+  const tell = (line: string): void => style.io.note(line);
+  const isSaved =
+    hasSchedule && tryToWrite(file, 'scenario', movedText(text, '.', dirname(file)), tell);
+  const scenario = isSaved ? file : null;
   const story = storyData && withoutAppendix(storyData);
   const page = hasPage ? writeHtmlReport(trace, story, style) : null;
   return { scenario, trace, page, ...(texts && saveWriteUp(trace, texts, style)) };

@@ -8,7 +8,7 @@ import type { Target } from '../target.ts';
 import type { Test } from '../test.ts';
 import type { Verdict } from '../verdict/verdict.ts';
 import { withLog } from './inconclusive-log.ts';
-import { beside, namedFile, type Place } from './place.ts';
+import { beside, namedFile, unfinished, type Place } from './place.ts';
 import { recordFailure } from './record.ts';
 import { save, throwWithTrace, type SavedFailure } from './save.ts';
 import { saveWarning, warningIdsOf, warningInSearch, withWarningRuns } from './warning-runs.ts';
@@ -20,7 +20,8 @@ export async function saveFailures(all: readonly Explained[], test: Test): Promi
   const failures: SavedFailure[] = [];
   const names = new Set<string>();
   for (const one of all) {
-    const wanted = test.placeOf(one.found?.run ?? 0);
+    const usual = test.placeOf(one.found?.run ?? 0);
+    const wanted = test.options.signal?.aborted === true ? unfinished(usual) : usual;
     const name = namedFile(wanted) ?? wanted.name;
     const place = names.has(name) ? beside(wanted, String(failures.length + 1)) : wanted;
     failures.push(await saveOne(one, place, test));

@@ -5,36 +5,33 @@
  */
 import { readFileSync, rmSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
-import { reportsBeside } from '../../report/index.ts';
-import {
-  codeOf,
-  discard,
-  isSameFile,
-  keep,
-  openOutput,
-  UsageError,
-} from '../../support/io/index.ts';
+import { codeOf, discard, isSameFile, keep, openOutput } from '../../support/io/index.ts';
 import { withFolderLock, writeBytes, writingProblem, type Output } from '../../support/io/index.ts';
-import { peek, tryToWrite, type Style } from '../../support/io/index.ts';
-import {
-  hasViolation,
-  runIdOf,
-  withSavedBy,
-  type SavedBy,
-  type TraceEnds,
-} from '../../trace/index.ts';
-import { scenarioBeside } from './edits.ts';
-import { folderOf, isOwn, namedFile, savedTrace, stampOf, stemOf, type Place } from './place.ts';
+import { markDisposable, ownFormatOf, peek, sealed } from '../../support/io/index.ts';
+import { tryToWrite, UsageError, type Style } from '../../support/io/index.ts';
+import { hasViolation, runIdOf, withSavedBy } from '../../trace/index.ts';
+import type { SavedBy, TraceEnds } from '../../trace/index.ts';
+import { ownBeside, savedTrace } from './edits.ts';
+import { folderOf, isOwn, namedFile, stampOf, stemOf, type Place } from './place.ts';
 
-/** Writes a trace. `complete` gets its path, and writes the files beside it. */
+function inFolderOf<Result>(place: Place, work: () => Result): Result {
+  if (namedFile(place) === null) markDisposable(folderOf(place));
+  return withFolderLock(folderOf(place), work);
+}
+
+/**
+ * Writes a trace. `complete` gets its path, and writes the files beside it. `tell` gets why the
+ * trace has another name than usual.
+ */
 export function saveTrace<Result>(
   bytes: Uint8Array,
   place: Place,
   more: SavedBy,
   complete: (trace: string) => Result,
+  tell?: (line: string) => void,
 ): Result {
-  return withFolderLock(folderOf(place), () => {
-    const path = `${stemOf(place)}.msgpack`;
+  return inFolderOf(place, () => {
+    const path = `${stemOf(place, tell)}.msgpack`;
     replaceTrace(path, withSavedBy(bytes, { ...stampOf(place), ...more }), place.owner?.file);
     return complete(path);
   });
@@ -42,7 +39,7 @@ export function saveTrace<Result>(
 
 /** Call it under the folder's lock. The file `input` is never deleted. */
 export function replaceTrace(path: string, bytes: Uint8Array, input?: string): void {
-  const output = openOutput(path);
+  const output = openOutput(path, 'trace');
   try {
     writeBytes(output, bytes);
     removeOldFiles(output, input);
@@ -59,8 +56,9 @@ export function keepTrace(output: Output, place: Place, { io }: Pick<Style, 'io'
     keep(output);
     return output;
   }
-  return withFolderLock(folderOf(place), () => {
-    const path = namedFile(place) ?? `${stemOf(place)}.msgpack`;
+  return inFolderOf(place, () => {
+    const stem = stemOf(place, (line) => io.note(line));
+    const path = stem === namedFile(place) ? stem : `${stem}.msgpack`;
     const named = path === output.path ? output : { ...output, path, place: path };
     const losesFailure = isFailure(path) && !isFailure(output.draft);
     removeOldFiles(named, place.owner?.file);
@@ -89,16 +87,25 @@ export function addToTrace<Result>(
 /**
  * Saves code that a trace will name, and returns its path, or null if it cannot be written. No
  * trace reserves the name yet, so a file with other code may be that of a test that runs now.
+ * `name` is its path without the ending, if that is not the trace's.
  */
-export function saveImported(code: string, ending: string, place: Place): string | null {
-  return withFolderLock(folderOf(place), () => {
+export function saveImported(
+  code: string,
+  ending: string,
+  place: Place,
+  name?: string,
+): string | null {
+  return inFolderOf(place, () => {
     const stem = stemOf(place);
-    const replaced = isOwn(stem, place) ? savedTrace(`${stem}.msgpack`) : null;
+    const mayReplace = namedFile(place) !== null || isOwn(stem, place);
+    const replaced = mayReplace ? savedTrace(`${stem}.msgpack`) : null;
     for (let n = 1; ; n++) {
-      const path = `${stem}${n === 1 ? '' : `-${n}`}.${ending}`;
-      const isFree = peek(path) === null || readFileSync(path, 'utf8') === code;
+      const path = `${name ?? stem}${n === 1 ? '' : `-${n}`}.${ending}`;
+      const isThere = peek(path) !== null;
+      if (isThere && readFileSync(path).equals(sealed(Buffer.from(code), 'code'))) return path;
       const isOld = replaced?.header.scenario.text.includes(basename(path)) === true;
-      if (isFree || isOld || namedFile(place) !== null) return tryToWrite(path, code) ? path : null;
+      if (isThere && !(isOld && ownFormatOf(path) === 'code')) continue;
+      return tryToWrite(path, 'code', code) ? path : null;
     }
   });
 }
@@ -106,8 +113,9 @@ export function saveImported(code: string, ending: string, place: Place): string
 function removeOldFiles({ path, draft }: Output, input = ''): void {
   const old = savedTrace(path);
   const isSame = old !== null && runIdOf(old) === runIdOf(savedTrace(draft));
-  const reports = isSame ? [] : Object.values(reportsBeside(path));
-  for (const file of [...reports, old && scenarioBeside(path, old)]) {
+  const reports = isSame ? [] : (['html', 'md', 'log.txt'] as const);
+  const endings = old === null ? reports : ([...reports, 'yaml'] as const);
+  for (const file of endings.map((ending) => ownBeside(path, ending))) {
     if (file === null || isSameFile(file, input)) continue;
     try {
       rmSync(file, { force: true });

@@ -1,13 +1,10 @@
 /** Writes the Markdown report and the log file of a failing run beside its trace. */
-import { readFileSync } from 'node:fs';
 import type { LogLine } from '../../engine/index.ts';
-import { isFile, quoted, UsageError, writeWhole, type Style } from '../../support/io/index.ts';
+import { quoted, tryToWrite, type Style } from '../../support/io/index.ts';
 import { Ends } from '../story/index.ts';
 import { codeBlock, codeSpan, paragraphs, section, shareable } from './text.ts';
 import { rowsOf, type WriteUp } from './write-up.ts';
 
-/** A trace named like one of the user's documents must not replace that. */
-const SIGNATURE = '<!-- A failure report, written by Schism. -->';
 const COMMANDS_ROOM = 4000;
 /** The characters at each end of a log without a trace. */
 const LOG_ROOM = 4_000_000;
@@ -25,11 +22,8 @@ export function writeUpPaths(trace: string): Required<WriteUpPaths> {
 /** Returns the paths of the files that it has written. */
 export function saveWriteUp(trace: string, texts: WriteUp, { io, call }: Style): WriteUpPaths {
   const { markdown, log } = writeUpPaths(trace);
-  if (isFile(markdown) && !contains(markdown, SIGNATURE)) {
-    io.note(`cannot write ${markdown}: it is not a report of Schism; name the trace differently\n`);
-    return {};
-  }
-  const hasLog = texts.log !== '';
+  const tell = (line: string): void => io.note(line);
+  const hasLog = texts.log !== '' && tryToWrite(log, 'log', texts.log, tell);
   const repeat = section(
     'How to repeat it',
     `This report describes the run in ${codeSpan(trace)}. ` +
@@ -37,15 +31,13 @@ export function saveWriteUp(trace: string, texts: WriteUp, { io, call }: Style):
     codeBlock(commandsText(`${call} replay ${quoted(trace)}`), COMMANDS_ROOM, 'sh'),
     hasLog ? `${codeSpan(log)} has the log of each node, between the requests and faults.` : '',
   );
-  try {
-    if (hasLog) writeWhole(log, texts.log);
-    writeWhole(markdown, `${paragraphs([texts.markdown, repeat, SIGNATURE])}\n`);
-  } catch (error) {
-    if (!(error instanceof UsageError)) throw error;
-    io.note(`${error.message}\n`);
-    return {};
-  }
-  return hasLog ? { markdown, log } : { markdown };
+  const hasReport = tryToWrite(
+    markdown,
+    'report',
+    `${paragraphs([texts.markdown, repeat])}\n`,
+    tell,
+  );
+  return { ...(hasReport && { markdown }), ...(hasLog && { log }) };
 }
 
 /** Writes the log file of a run that has no report. Null if it is empty or cannot be written. */
@@ -57,33 +49,8 @@ export function saveLog(stem: string, lines: readonly LogLine[], { io }: Style):
   }
   const gap = rows.omitted === 0 ? [] : [`… ${rows.omitted} lines omitted\n`];
   const { log } = writeUpPaths(stem);
-  try {
-    writeWhole(log, shareable([...rows.first, ...gap, ...rows.last].join('')));
-    return log;
-  } catch (error) {
-    if (!(error instanceof UsageError)) throw error;
-    io.note(`${error.message}\n`);
-    return null;
-  }
-}
-
-/** The reports that Schism has written beside a trace. */
-export function reportsBeside(trace: string): Record<'page' | 'markdown' | 'log', string | null> {
-  const { markdown, log } = writeUpPaths(trace);
-  const page = markdown.replace(/md$/, 'html');
-  return {
-    page: contains(page, '<script id="schism-source"') ? page : null,
-    markdown: contains(markdown, SIGNATURE) ? markdown : null,
-    log: isFile(log) ? log : null,
-  };
-}
-
-function contains(path: string, text: string): boolean {
-  try {
-    return isFile(path) && readFileSync(path).includes(text);
-  } catch {
-    return false;
-  }
+  const text = shareable([...rows.first, ...gap, ...rows.last].join(''));
+  return tryToWrite(log, 'log', text, (line) => io.note(line)) ? log : null;
 }
 
 function commandsText(replay: string): string {

@@ -1,6 +1,6 @@
 /** Reads files, and explains errors in reading and writing them. */
 import { closeSync, existsSync, fstatSync, lstatSync, mkdirSync, openSync } from 'node:fs';
-import { readdirSync, readFileSync, readSync, statSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, readSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js';
 import { nearest } from '../suggest/index.ts';
@@ -124,7 +124,7 @@ function readSome(file: number, chunk: Buffer): number {
 
 /**
  * Creates a folder and its parents. Node's `recursive` option loops forever on a file system that
- * allows no folders (/proc). A new folder `out` ignores itself in git, because traces are large.
+ * allows no folders (/proc).
  */
 export function makeFolder(path: string): void {
   if (isFolder(path)) return;
@@ -132,7 +132,6 @@ export function makeFolder(path: string): void {
   if (parent !== path) makeFolder(parent);
   try {
     mkdirSync(path);
-    if (basename(path) === 'out') writeFileSync(join(path, '.gitignore'), '*\n');
   } catch (error) {
     // Another process may have created it in the meantime.
     if (!isFolder(path)) throw error;
@@ -162,6 +161,8 @@ export function writingProblem(path: string, code: string): string {
     ENOENT: 'the folder cannot be created',
     EROFS: 'the file system is read-only',
     ENOSPC: 'no space is left on the device',
+    EDQUOT: 'the disk quota is used up',
+    EFBIG: 'it is larger than the limit on the size of a file (ulimit -f)',
     EISDIR: 'it is a folder',
     ENOTDIR: 'a part of the path is a file, not a folder',
     EEXIST: 'a part of the path is a file, not a folder',

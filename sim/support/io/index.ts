@@ -18,7 +18,10 @@ export {
   writingProblem,
 } from './files.ts';
 export { cachedPath, compiledC, NativeError, shortHash } from './native.ts';
+export { ignoreInGit, markDisposable } from './git-ignore.ts';
+export { ownFormatOf, sealed, whyInTheWay, type Format } from './own-files.ts';
 export {
+  checkReplaceable,
   discard,
   keep,
   openOutput,
@@ -30,7 +33,7 @@ export {
 } from './output-file.ts';
 export type { Output } from './output-file.ts';
 export { ProgressDisplay, withProgress } from './progress.ts';
-export { nextTurn, realMs, realMsAt } from './real-time.ts';
+export { nextTurn, realMs, realMsAt, signalsDelivered } from './real-time.ts';
 export { chooseSeed, parseSeed } from './seed.ts';
 export { StartEndedError, StartGuard, withStartLimit, type StartEnding } from './start-limit.ts';
 export { plainStyle, quoted, type Paint, type Style } from './style.ts';

@@ -1,12 +1,19 @@
-/** Writes files atomically: the old content stays until the new file is complete. */
-import { accessSync, closeSync, constants, lstatSync } from 'node:fs';
+/**
+ * Writes files atomically: the old content stays until the new file is complete. It replaces only
+ * what Schism has written in the same format.
+ */
+import { accessSync, closeSync, constants, lstatSync, readFileSync, writeFileSync } from 'node:fs';
 import { openSync, realpathSync, renameSync, rmSync, writeSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { ExitCode, UsageError } from './exit.ts';
-import { codeOf, isFile, isSameFile, makeFolder, writingProblem } from './files.ts';
+import { codeOf, filesOf, isFile, isSameFile, makeFolder, writingProblem } from './files.ts';
+import { isAlive } from './folder-lock.ts';
+import { ignoreInGit } from './git-ignore.ts';
+import { isSealed, ownFormatOf, sealed, whyInTheWay, type Format } from './own-files.ts';
 
 export interface Output {
   readonly path: string;
+  readonly format: Format;
   readonly descriptor: number;
   /** The final path, with symbolic links resolved. */
   readonly place: string;
@@ -17,19 +24,21 @@ export interface Output {
 /** Lines are written in pieces of about this many characters. */
 const PIECE = 65_536;
 
-/** Incomplete files are deleted on exit. They remain only if the process is killed. */
+/** Incomplete files are deleted on exit. Those of a killed process wait for the next one. */
 const drafts = new Set<string>();
 process.on('exit', () => {
   for (const draft of drafts) rmSync(draft, { force: true });
 });
 
 /** Creates the folder and opens a file for writing. It refuses to overwrite any of `inputs`. */
-export function openOutput(path: string, inputs: readonly string[] = []): Output {
+export function openOutput(path: string, format: Format, inputs: readonly string[] = []): Output {
   if (inputs.some((input) => isSameFile(path, input))) {
     throw new UsageError(`cannot write ${path}: the command reads it; name another file`);
   }
   try {
     makeFolder(dirname(path));
+    checkReplaceable(path, format);
+    removeLeftDrafts(dirname(path));
     const place = isFile(path) ? realpathSync(path) : path;
     const draft = hasDraft(place) ? `${resolve(place)}.${process.pid}.new` : place;
     if (drafts.has(draft)) {
@@ -37,9 +46,30 @@ export function openOutput(path: string, inputs: readonly string[] = []): Output
     }
     const descriptor = openSync(draft, 'w');
     if (draft !== place) drafts.add(draft);
-    return { path, descriptor, place, draft };
+    return { path, format, descriptor, place, draft };
   } catch (error) {
     throw refusal(path, error);
+  }
+}
+
+/** Throws unless a file of this format may take the place of `path`. */
+export function checkReplaceable(path: string, format: Format): void {
+  const why = whyInTheWay(path, format);
+  if (why === null) return;
+  throw new UsageError(`cannot write ${path}: ${why}; move that file, or name another`);
+}
+
+const swept = new Set<string>();
+
+function removeLeftDrafts(folder: string): void {
+  if (swept.has(resolve(folder))) return;
+  swept.add(resolve(folder));
+  for (const name of filesOf(folder)) {
+    const [, pid] = /\.(\d{1,7})\.new$/.exec(name) ?? [];
+    if (pid === undefined || isAlive(Number(pid))) continue;
+    const path = join(folder, name);
+    const isEmpty = isFile(path) && lstatSync(path, { throwIfNoEntry: false })?.size === 0;
+    if (isEmpty || ownFormatOf(path) !== null) rmSync(path, { force: true });
   }
 }
 
@@ -54,15 +84,19 @@ export function writeBytes({ path, descriptor }: Output, bytes: Uint8Array): voi
 }
 
 /** Closes a complete file and moves it into place. */
-export function keep({ path, descriptor, place, draft }: Output): void {
+export function keep({ path, format, descriptor, place, draft }: Output): void {
   closeSync(descriptor);
   if (!drafts.delete(draft)) return;
   try {
+    if (isSealed(format)) writeFileSync(draft, sealed(readFileSync(draft), format));
+    // The user may have saved a file there during the work.
+    checkReplaceable(path, format);
     renameSync(draft, place);
   } catch (error) {
     rmSync(draft, { force: true });
     throw refusal(path, error);
   }
+  if (format !== 'new file') ignoreInGit(path);
 }
 
 /** Closes and deletes an incomplete file. */
@@ -88,10 +122,11 @@ export function* inPieces(lines: Iterable<string>): Generator<string> {
 /** Writes a whole file, under the conditions of `openOutput`. */
 export function writeWhole(
   path: string,
+  format: Format,
   content: Part | Iterable<Part>,
   inputs: readonly string[] = [],
 ): void {
-  const output = openOutput(path, inputs);
+  const output = openOutput(path, format, inputs);
   try {
     const isOne = typeof content === 'string' || ArrayBuffer.isView(content);
     for (const part of isOne ? [content] : content) {
@@ -135,13 +170,19 @@ function refusal(path: string, error: unknown): UsageError {
   return error instanceof UsageError ? error : new UsageError(writingProblem(path, codeOf(error)));
 }
 
-/** Like `writeWhole`, for a file that the caller can do without. False if it was not written. */
-export function tryToWrite(path: string, content: string | Uint8Array): boolean {
+/** Like `writeWhole`, for a file that the caller can do without. If it fails, `tell` gets why. */
+export function tryToWrite(
+  path: string,
+  format: Format,
+  content: string,
+  tell: (line: string) => void = () => {},
+): boolean {
   try {
-    writeWhole(path, content);
+    writeWhole(path, format, content);
     return true;
   } catch (error) {
-    if (error instanceof UsageError) return false;
-    throw error;
+    if (!(error instanceof UsageError)) throw error;
+    tell(`${error.message}\n`);
+    return false;
   }
 }

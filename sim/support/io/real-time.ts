@@ -13,3 +13,6 @@ export const realMsAt = (date: number): number => date - performance.timeOrigin;
 
 /** Lets the event loop deliver signals and the messages of threads. */
 export const nextTurn = (): Promise<void> => scheduler.yield();
+
+/** A signal that came during synchronous work may miss the first turn, but not the second. */
+export const signalsDelivered = (): Promise<void> => nextTurn().then(nextTurn);

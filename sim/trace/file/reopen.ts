@@ -73,18 +73,6 @@ export function addingSavedBy(sink: Sink, savedBy: SavedBy): Sink {
   };
 }
 
-/** Whether two traces are equal apart from their stories, searches and tests. */
-export function isSameRun(one: Uint8Array, other: Uint8Array): boolean {
-  const bare = (bytes: Uint8Array): Uint8Array =>
-    withFooter(bytes, (footer) => {
-      const { story: _, search: __, savedBy: ___, ...rest } = footer;
-      return rest;
-    });
-  const left = bare(one);
-  const right = bare(other);
-  return left.length === right.length && left.every((byte, at) => byte === right[at]);
-}
-
 function withFooter(bytes: Uint8Array, change: (footer: TraceFooter) => TraceFooter): Uint8Array {
   const last = framesOf(bytes).at(-1);
   if (last?.type !== FrameType.footer) return bytes;

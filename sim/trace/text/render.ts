@@ -1,6 +1,7 @@
 /** Renders a trace as text, JSON lines, a Mermaid diagram or a summary. */
 import { seedText } from '../origin.ts';
 import { exactJson } from '../../engine/index.ts';
+import { printable } from '../../support/values/index.ts';
 import { explain } from '../explain.ts';
 import { identityOf, labelOf, nameOf, type Trace, type TraceEvent } from '../format.ts';
 import type { TraceFooter, TraceHeader } from '../format.ts';
@@ -10,7 +11,7 @@ import { milliseconds, dropReasonText } from './format.ts';
 
 /** One line for each event. */
 export function* textLines({ header, events }: Trace): Generator<string> {
-  for (const event of events) yield `${eventLine(header, event)}\n`;
+  for (const event of events) yield `${printable(eventLine(header, event))}\n`;
 }
 
 /** JSON lines: the header, the start, each event with its identity and label, the footer. */
@@ -59,7 +60,9 @@ export function traceMermaid(trace: Trace): string {
     }),
     ...lines.map(({ text }) => `  ${text}`),
     '',
-  ].join('\n');
+  ]
+    .map(printable)
+    .join('\n');
 }
 
 /** A hyphen in a name could be the beginning of an arrow. */
@@ -122,7 +125,7 @@ export function traceInfo({ header, events, footer, snapshots }: Trace): string 
     ['events', `${events.length}, ${snapshots.length} snapshots`],
     ...(footer === null ? lastRows(events) : footerRows(footer)),
   ];
-  return rows.map(([name, value]) => `${name.padEnd(12)}${value}\n`).join('');
+  return rows.map(([name, value]) => `${name.padEnd(12)}${printable(value)}\n`).join('');
 }
 
 function lastRows(events: readonly TraceEvent[]): [string, string][] {

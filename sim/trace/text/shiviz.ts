@@ -1,4 +1,5 @@
 /** A trace for ShiViz (Beschastnikh et al., CACM 2016): events of hosts with vector clocks. */
+import { printable } from '../../support/values/index.ts';
 import { explain } from '../explain.ts';
 import { nameOf, type Trace, type TraceEvent } from '../format.ts';
 import { resolvedLabel } from './line.ts';
@@ -31,7 +32,7 @@ export function traceShiviz(trace: Trace): string {
     clocks.set(event.index, clock);
     return [`${host} ${JSON.stringify(Object.fromEntries(clock))}`, resolvedLabel(event)];
   });
-  return `${[FORMAT, '', ...lines].join('\n')}\n`;
+  return `${[FORMAT, '', ...lines].map(printable).join('\n')}\n`;
 }
 
 function chosen(trace: Trace): readonly TraceEvent[] {

@@ -87,7 +87,8 @@ test.each(['', ...commands.filter((name) => !withoutExamples.includes(name))])(
       if (searched.has(`${expected} ${line}`)) continue;
       if (line.startsWith('schism search')) searched.add(`${expected} ${line}`);
       const { code, output } = await shell(amount(brief(line), line), folder);
-      expect(code, `${line}\n${output.slice(-2000)}`).toBe(Number(expected));
+      const wanted = output.includes('Ctrl-C to stop the server') ? 130 : Number(expected);
+      expect(code, `${line}\n${output.slice(-2000)}`).toBe(wanted);
     }
   },
 );

@@ -109,6 +109,7 @@ test('a failure is told in a comment, and its trace is the artefact', async () =
   const kept = readdirSync(join(project.folder, artefact), { recursive: true, encoding: 'utf8' });
   expect(kept.toSorted()).toEqual([
     '2',
+    join('2', '.gitignore'),
     join('2', 'a-b-1.html'),
     join('2', 'a-b-1.md'),
     join('2', 'a-b-1.msgpack'),

@@ -64,6 +64,6 @@ test.for([pinned('vitest'), 'vitest@5.1.2'])(
 
     const listed = await project.run(`"${node}" ${VITEST} list --filesOnly --changed`);
     expect(listed.trim()).toBe('price.test.mjs');
-    expect(project.read('out/.gitignore')).toBe('*\n');
+    expect(project.read('out/.gitignore')).toMatch(/^\/.*\.msgpack$/m);
   },
 );

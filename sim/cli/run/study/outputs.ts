@@ -51,13 +51,13 @@ export class StudyOutputs {
   constructor(planned: Planned, flags: RunFlags, session: Session) {
     const problems: string[] = [];
     const attempt = attempts(problems);
-    const open = (path: string | undefined): Output | null =>
-      path === undefined ? null : attempt(() => openOutput(path, [planned.file]));
+    const open = (path: string | undefined, format: Output['format']): Output | null =>
+      path === undefined ? null : attempt(() => openOutput(path, format, [planned.file]));
     this.flags = flags;
     this.session = session;
     this.columns = columnsOf(planned.keys);
-    this.csv = open(flags.csv);
-    this.page = open(flags.report);
+    this.csv = open(flags.csv, 'CSV file');
+    this.page = open(flags.report, 'page');
     this.htmlOf = this.page && attempt(studyPageWriter);
     if (problems.length > 0) throw new UsageError(problems.join('\n'));
     const most = planned.keys.length > 0 ? MOST_JSON_ROWS : MOST_PLAIN_JSON_ROWS;
