@@ -2,13 +2,20 @@
  * `consensus/same-data`: what replicas have made of their logs. The other invariants of consensus
  * compare only entries, so they miss a wrong snapshot, and an entry that is applied twice or never.
  */
-import { exactText, isObject, type Fact, type Finding } from '../sim/engine/index.ts';
+import {
+  exactText,
+  finish,
+  hashPlain,
+  isObject,
+  type Fact,
+  type Finding,
+} from '../sim/engine/index.ts';
 import type { Invariant, Monitor, Plain, WorldView } from '../sim/engine/index.ts';
 import { nodeIdOf } from './nodes.ts';
 import { isSameData } from './raft/server.ts';
 
 /** What a replica shows. The monitor keeps `data`, so it must never change. */
-export interface Replica {
+interface Replica {
   /** Only replicas of one cluster are compared. */
   readonly cluster: string;
   readonly lastApplied: number;
@@ -23,8 +30,24 @@ export const sameData = {
   title: 'replicas that have applied the same entries hold the same data',
   source: 'Schneider, Implementing fault-tolerant services using the state machine approach, 1990',
   correctOnly: true,
-  isAddition: true,
 } as const;
+
+/** Null for a node without data, such as a witness. Throws the result of `mistake`. */
+export function replicaIn(
+  seen: Readonly<Record<string, unknown>>,
+  mistake: (text: string) => Error,
+): Replica | null {
+  const { lastApplied, appliedData: data, cluster } = seen;
+  if (data === null) return null;
+  // A node may apply its entries some time after their commit, so no other index will do.
+  if (data === undefined || typeof lastApplied !== 'number') {
+    throw mistake(
+      `${sameData.id} needs lastApplied, the number of the last applied entry, and appliedData, ` +
+        `the data after it; found { ${Object.keys(seen).join(', ')} }`,
+    );
+  }
+  return { cluster: typeof cluster === 'string' ? cluster : '', lastApplied, data: data as Plain };
+}
 
 export function sameDataOf(read: ReadReplica): Invariant {
   return { ...sameData, create: () => new SameData(read) };
@@ -69,6 +92,14 @@ class SameData implements Monitor {
 
   fork(): SameData {
     return Object.assign(new SameData(this.read), this, { compared: this.compared.slice() });
+  }
+
+  hash(): number {
+    let sum = 0;
+    for (let one = this.newest; one !== null; one = one.older) {
+      sum = (sum + finish(hashPlain(one.lastApplied, one.data))) | 0;
+    }
+    return sum;
   }
 
   private compare(world: WorldView, node: number): Finding | null {

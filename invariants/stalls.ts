@@ -35,7 +35,7 @@ const LEAST_ATTEMPT_MS = 100;
 /** A cluster that waits for nothing has recovered once this share of the deadline has passed. */
 const QUIET_SHARE = 0.1;
 
-/** Creates a check of progress, which a scenario adds to its defaults by naming it. */
+/** Creates a check of progress. */
 export function noStall<Options>(
   about: Pick<Invariant, 'id' | 'title' | 'source'>,
   waiting: Waiting<Options>,
@@ -49,7 +49,6 @@ export function noStall<Options>(
   return {
     ...about,
     kind: 'eventually',
-    isAddition: true,
     holdsOnceJudged: true,
     // A majority may be too few for a step, and with nodes down none would have to rejoin.
     needsOnlyQuorum: false,

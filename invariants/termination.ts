@@ -4,8 +4,11 @@ import { areConnected, isSplit } from './history/index.ts';
 
 /** The options of `termination`. */
 export interface TerminationOptions {
-  /** True if a bare quorum of running nodes must decide. False if the protocol needs all nodes. */
-  readonly needsOnlyQuorum: boolean;
+  /**
+   * True if a bare quorum of running nodes must decide. False if the protocol needs all nodes.
+   * Default: true if the nodes observe a `quorum`.
+   */
+  readonly needsOnlyQuorum?: boolean;
   /** The deadline after the last fault. Default: 10,000. At most 15,000. Loss lengthens it. */
   readonly withinMs?: number;
   /** Default: `consensus/termination`. */
@@ -23,16 +26,16 @@ const LATEST_DEADLINE_MS = 15_000;
 // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- callers name their state
 export function termination<State>(
   hasDecided: (state: State) => boolean,
-  options: TerminationOptions,
+  options: TerminationOptions = {},
 ): Invariant {
-  const problems = problemsOf(hasDecided, options ?? {});
+  const problems = problemsOf(hasDecided, options);
   if (problems.length > 0) throw new TypeError(`termination needs ${problems.join('; and ')}`);
   const { needsOnlyQuorum, withinMs = USUAL_DEADLINE_MS } = options;
   const demand = { hasDecided: hasDecided as Demand['hasDecided'], needsOnlyQuorum, withinMs };
   return {
     id: options.id ?? 'consensus/termination',
     kind: 'eventually',
-    needsOnlyQuorum,
+    needsOnlyQuorum: needsOnlyQuorum ?? true,
     title: options.title ?? 'every correct node eventually decides',
     source: options.source ?? 'the definition of consensus',
     correctOnly: true,
@@ -40,8 +43,8 @@ export function termination<State>(
   };
 }
 
-function problemsOf(hasDecided: unknown, options: Partial<TerminationOptions>): string[] {
-  const { needsOnlyQuorum, withinMs = USUAL_DEADLINE_MS } = options;
+function problemsOf(hasDecided: unknown, options: TerminationOptions): string[] {
+  const { needsOnlyQuorum = true, withinMs = USUAL_DEADLINE_MS } = options;
   const problems: string[] = [];
   if (typeof hasDecided !== 'function') {
     problems.push('a function first, such as (state) => state.decided !== null');
@@ -59,7 +62,7 @@ function problemsOf(hasDecided: unknown, options: Partial<TerminationOptions>): 
 
 interface Demand {
   readonly hasDecided: (state: object) => unknown;
-  readonly needsOnlyQuorum: boolean;
+  readonly needsOnlyQuorum: boolean | undefined;
   readonly withinMs: number;
 }
 
@@ -81,7 +84,7 @@ class TerminationMonitor implements Monitor {
     if (!this.areEnough(running, world)) return null;
     let undecided = running.filter((node) => !this.hasDecided(node, world));
     if (undecided.length > 0 && isSplit(world)) {
-      if (!this.demand.needsOnlyQuorum) return null;
+      if (!this.needsOnlyQuorum(running, world)) return null;
       undecided = undecided.filter((node) => this.reachesEnough(node, running, world));
     }
     const waiting = undecided.map(({ id }) => id);
@@ -99,6 +102,11 @@ class TerminationMonitor implements Monitor {
     return new TerminationMonitor(this.demand, this.judged);
   }
 
+  private needsOnlyQuorum(running: readonly Running[], { protocol }: WorldView): boolean {
+    const showsQuorum = ({ state }: Running) => protocol.observe(state).quorum !== undefined;
+    return this.demand.needsOnlyQuorum ?? running.some(showsQuorum);
+  }
+
   private reachesEnough(node: Running, running: readonly Running[], world: WorldView): boolean {
     const reached = running.filter(({ index }) => areConnected(world, node.index, index));
     return this.areEnough(reached, world);
@@ -108,7 +116,7 @@ class TerminationMonitor implements Monitor {
     const [first] = running;
     if (first === undefined) return false;
     const areAll = running.length === world.correctNodes.length;
-    if (!this.demand.needsOnlyQuorum) return areAll;
+    if (!this.needsOnlyQuorum(running, world)) return areAll;
     const { quorum, log, role } = world.protocol.observe(first.state);
     // A search keeps nodes down only if it knows the quorum. A class shows it once it has started.
     if (quorum === undefined && log === null) {

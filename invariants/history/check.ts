@@ -3,7 +3,8 @@ import type { History } from '../../sim/history/index.ts';
 import { checkCausal } from './causal/check.ts';
 import { checkConvergence } from './convergence.ts';
 import { checkLinearizable } from './linearizable/check.ts';
-import { checkFinalValues, hasFinalValue } from './eventual/index.ts';
+import { checkFinalValues, hasFinalValue, resultOf } from './eventual/index.ts';
+import { findLostUpdate } from './eventual/losses.ts';
 import type { Model } from './model.ts';
 import type { Question } from './names/anomaly.ts';
 import { withName } from './names/name.ts';
@@ -86,13 +87,21 @@ export function check<State, Input, Output>(
     case 'session':
       return checkSession(history, any, sessionGuarantees, request);
     case 'eventual':
-      return checkConvergence(history, any, request);
+      return checkEventual(history, any, request);
     default:
   }
   if (!(sessionGuarantees as readonly string[]).includes(consistency)) {
     throw new ConsistencyError(`${consistency}: expected one of ${consistencies.join(', ')}`);
   }
   return checkSession(history, any, [consistency as SessionGuarantee], request);
+}
+
+function checkEventual(history: History, model: Model, request: CheckRequest): CheckResult {
+  const agreed = checkConvergence(history, model, request);
+  const { quiescentAt, counterexample } = request;
+  if (agreed.verdict !== 'valid' || quiescentAt === undefined) return agreed;
+  const lost = findLostUpdate(history, model, quiescentAt);
+  return lost === null ? agreed : resultOf(lost, history, counterexample);
 }
 
 /** Like `check`, for a history that has ended. Its counterexample begins with its name. */

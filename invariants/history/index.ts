@@ -9,7 +9,6 @@
 export { checkAsRead } from './as-read.ts';
 export { check, checkAndName, questionOf, ConsistencyError } from './check.ts';
 export type { CheckRequest, TransactionModel } from './check.ts';
-export { hasLostUpdates } from './eventual/losses.ts';
 export { evidenceOf } from './evidence.ts';
 export { describeOperation } from './explain.ts';
 export { checkLinearizable } from './linearizable/check.ts';

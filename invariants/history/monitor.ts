@@ -20,7 +20,6 @@ import {
   causal,
   causalConvergence,
   causalMemory,
-  convergesWithLoss,
   eventual,
   isolation,
   linearizable,
@@ -200,9 +199,7 @@ class HistoryMonitor implements Monitor {
     const kind = world.clientsConfig?.workload.kind as OperationsKind;
     const history = historyOf(world);
     if (findMalformedAnswer(history, kind) !== null) return this.facts;
-    const facts = [...this.facts, ...writeFacts(toModelOperations(history, kind))];
-    const hasLoss = this.check === eventual && convergesWithLoss(history, kind, settlingOf(world));
-    return hasLoss ? [...facts, 'updates-lost'] : facts;
+    return [...this.facts, ...writeFacts(toModelOperations(history, kind))];
   }
 
   fork(): HistoryMonitor {

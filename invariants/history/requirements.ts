@@ -7,11 +7,11 @@ import { findWrongList } from './causal/lists.ts';
 import { checkConvergence } from './convergence.ts';
 import { resultOf } from './eventual/index.ts';
 import { findDisagreement, isRead } from './eventual/final-reads.ts';
-import { hasLostUpdates } from './eventual/losses.ts';
+import { findLostUpdate } from './eventual/losses.ts';
 import { checkLinearizable } from './linearizable/check.ts';
 import type { Model } from './model.ts';
 import { models } from './models/index.ts';
-import { type CheckOptions, type CheckResult, ONLY_VERDICT } from './result.ts';
+import type { CheckOptions, CheckResult } from './result.ts';
 import { checkSequential } from './sequential/check.ts';
 import { checkSession, type SessionGuarantee } from './session.ts';
 import { checkListAppend } from './transactions/check-list-append.ts';
@@ -114,9 +114,10 @@ export const causal = causalAs('either');
 export const causalMemory = causalAs('CM');
 export const causalConvergence = causalAs('CCv');
 
-/** Once writes have stopped and propagated, all reads of a key agree. */
+/** Once writes have propagated, all reads of a key agree, and lack no confirmed update. */
 export const eventual: Requirement = (history, kind, options = {}) => {
-  const result = converges(history, kind, options);
+  const agreed = converges(history, kind, options);
+  const result = agreed.verdict === 'valid' ? (lossIn(history, kind, options) ?? agreed) : agreed;
   if (result.verdict !== 'invalid' || options.settling?.isSplit !== true) return result;
   return resultOf(NO_FINAL_READS.partition, toModelOperations(history, kind));
 };
@@ -132,17 +133,12 @@ const converges: Requirement = (history, kind, { settling, ...options } = {}) =>
   return resultOf(findDisagreement(words, quiescentAt), words, options.counterexample);
 };
 
-/** Whether the final reads agree, but lack a confirmed update. `eventual` accepts that. */
-export function convergesWithLoss(
-  history: ClientHistory,
-  kind: OperationsKind,
-  settling: Settling,
-): boolean {
+function lossIn(...[history, kind, options = {}]: Parameters<Requirement>): CheckResult | null {
   const words = toModelOperations(history, kind);
-  const quiescentAt = quiescenceOf(words, settling);
-  if (quiescentAt === null || settling.isSplit === true) return false;
-  const { verdict } = converges(history, kind, { settling, ...ONLY_VERDICT });
-  return verdict === 'valid' && hasLostUpdates(words, modelOf(kind), quiescentAt);
+  const quiescentAt = quiescenceOf(words, options.settling);
+  if (quiescentAt === null || options.settling?.isSplit === true) return null;
+  const lost = findLostUpdate(words, modelOf(kind), quiescentAt);
+  return lost && resultOf(lost, words, options.counterexample);
 }
 
 /** The time from which replicas must agree, or null if an update may still be in flight. */

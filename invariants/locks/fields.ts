@@ -15,6 +15,8 @@ export interface Choice {
   /** Equal for equal values. */
   readonly key: string;
   readonly text: string;
+  /** A vote of a later phase, such as a precommit. No lock binds it. */
+  readonly isOfLaterPhase: boolean;
 }
 
 export function isSameChoice(one: Choice | null, other: Choice | null): boolean {
@@ -85,7 +87,9 @@ export class LockFields {
       throw this.refusal(place, given, form);
     }
     const key = this.keyOf(`${place}.value`, value);
-    return { height: height as number | null, view: view as number, key, text: exactText(value) };
+    const isOfLaterPhase = /commit/i.test(exactText(given['type'] ?? given['kind'] ?? null));
+    const text = exactText(value);
+    return { height: height as number | null, view: view as number, key, text, isOfLaterPhase };
   }
 
   private keyOf(place: string, value: unknown): string {

@@ -13,7 +13,6 @@ export const locks = {
     'Buchman, Kwon and Milosevic, The latest gossip on BFT consensus, Algorithm 1; ' +
     'Yin et al., HotStuff, safeNode',
   correctOnly: true,
-  isAddition: true,
 } as const;
 
 export function locksOf(source: VoteSource, hintsFor: HintsFor): Invariant {

@@ -48,9 +48,9 @@ export class LockMonitor implements Monitor {
         runFact('check-outcome', { invariant: LOCKS, outcome: 'dropped', cause: 'excused' }),
       );
     }
-    if (!this.hasLock || this.backings.length === 0) {
-      const field = this.hasLock ? 'votes' : 'lock';
-      facts.push(runFact('field-unreported', { invariant: LOCKS, field }));
+    const isReported = { lock: this.hasLock, votes: this.backings.length > 0 };
+    for (const [field, wasSeen] of Object.entries(isReported)) {
+      if (!wasSeen) facts.push(runFact('field-unreported', { invariant: LOCKS, field }));
     }
     return facts;
   }

@@ -19,8 +19,8 @@ export const everyNode: RaftSource = {
 
 /**
  * The five safety properties and their early warnings are checked by default if the code is known
- * to be a Raft, and otherwise if a scenario names them. Liveness must always be named, because its
- * bound rests on assumptions about timeouts and members.
+ * to be a Raft, and otherwise if a scenario names them. The bound of liveness rests on assumptions
+ * about timeouts and members, so the caller decides about it.
  */
 export function anyRaft(isDefault: boolean, source = everyNode): Listed {
   const safety = observedProperties(source);

@@ -1,5 +1,10 @@
 /** Bounded liveness of any Raft, by what its servers observe. */
-import type { Fact, Invariant, WorldView } from '../../sim/engine/index.ts';
+import {
+  longestTimeoutUs,
+  type Fact,
+  type Invariant,
+  type WorldView,
+} from '../../sim/engine/index.ts';
 import { nodeIdOf } from '../nodes.ts';
 import { ProgressMonitor, timeoutsMs, type Mark, type Progress } from '../progress.ts';
 import { reaches } from '../history/index.ts';
@@ -8,7 +13,7 @@ import type { RaftSource } from './observed.ts';
 import { NONE } from './server.ts';
 
 const ELECTION_TIMEOUTS = 10;
-/** Assumed for servers that do not observe their `electionTimeoutMs`. */
+/** Assumed for servers that neither observe their `electionTimeoutMs` nor show a longer timer. */
 const TIMEOUT_MS = 1000;
 
 export function observedLiveness(source: RaftSource): Invariant {
@@ -30,7 +35,8 @@ function progressOf(source: RaftSource): Progress {
   return {
     boundMs(world) {
       const stated = all(world).flatMap((seen) => seen?.electionTimeoutMs ?? []);
-      const timeoutMs = stated.length === 0 ? TIMEOUT_MS : Math.max(...stated);
+      const armedMs = source.isCurrent === true ? longestTimeoutUs(world) / 1000 : 0;
+      const timeoutMs = stated.length === 0 ? Math.max(TIMEOUT_MS, armedMs) : Math.max(...stated);
       return timeoutsMs(world, ELECTION_TIMEOUTS, timeoutMs);
     },
     markOf(world, node) {

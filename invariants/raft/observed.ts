@@ -21,6 +21,8 @@ export interface RaftSource {
   readonly isCurrent?: boolean;
   /** The server awaits a write, so a crash may take back what it shows. */
   isWriting?(world: WorldView, node: number): boolean;
+  /** The server awaits a read or other work, so it may not have loaded all that it has stored. */
+  isWorking?(world: WorldView, node: number): boolean;
   /** Called after each event of a node. The run's tally gets the last fact that it returns. */
   factAt?(world: WorldView, node: number): RunFact | null;
   /** The scenario does not name the invariants, so the code may not be a Raft. */
@@ -110,6 +112,8 @@ class Observed implements Monitor, WarningSource {
   private heardAt: number[] = [];
   /** By node, the last incarnation that a message from another node has reached. */
   private heardIn: number[] = [];
+  /** By node, the last event by which it had stored or sent all that it showed. */
+  private keptAt: number[] = [];
   /** The rules whose optional field no server has reported. Replaced, never mutated. */
   private lackingField: readonly StepRule[];
 
@@ -163,6 +167,10 @@ class Observed implements Monitor, WarningSource {
       ({ steps }) => Object.keys(steps.suspicions) as RaftSuspicion[],
     );
     for (const suspicion of new Set(suspicions)) keys.push(runFact('raft-suspicion', suspicion));
+    const lacksVoters = this.lackingField.some(({ needs }) => needs === 'electorates');
+    if (suspicions.length > 0 && lacksVoters && this.source.isCurrent === true) {
+      keys.push('raft-read-directly');
+    }
     if (this.fact !== null) keys.push(this.fact);
     return this.lostTerm ? [...keys, 'raft-term-lost'] : keys;
   }
@@ -198,6 +206,11 @@ class Observed implements Monitor, WarningSource {
       return null;
     }
     const before = last?.incarnation === incarnation ? last : UNSEEN;
+    const keptUntil = this.keptAt[node] ?? NONE;
+    const isBusy = isCurrent && this.isBusy(world, node);
+    const { sentAt, waitsForDisk } = world.nodes[node] ?? {};
+    const hasSent = sentAt === world.eventIndex && !waitsForDisk;
+    if (!isBusy || hasSent) this.keptAt[node] = world.eventIndex;
     if (observation === before.observation) return null;
     if (isCurrent && decidesBeforeSync(world, node, before.observation, observation)) return null;
     const name = nodeIdOf(world, node);
@@ -221,9 +234,10 @@ class Observed implements Monitor, WarningSource {
     const { hooks, checkers, steps } = this.clusterNamed(observation.cluster ?? '', world);
     const harm = checkChange(hooks, checkers, { world, node, state, before }, state.leads);
     if (harm !== null || this.rules.length === 0) return harm;
-    const report = { node, name, event: world.eventIndex, state, observation };
+    const isSettled = isCurrent && !isBusy && ROLES.has(observation.role) && state.currentTerm > 0;
+    const report = { node, name, event: world.eventIndex, state, observation, isSettled };
     const hasHeard = heardIn[node] === incarnation;
-    const reader = { world, isCurrent, heardAt, hasHeard, describe };
+    const reader = { world, isCurrent, heardAt, hasHeard, keptUntil, describe };
     return steps.onReport(report, before !== UNSEEN, reader);
   }
 
@@ -273,6 +287,7 @@ class Observed implements Monitor, WarningSource {
     copy.misfitNode = this.misfitNode;
     copy.terms = this.terms.slice();
     copy.heardAt = this.heardAt.slice();
+    copy.keptAt = this.keptAt.slice();
     copy.heardIn = this.heardIn.slice();
     copy.lostTerm = this.lostTerm;
     return copy;
@@ -281,6 +296,12 @@ class Observed implements Monitor, WarningSource {
   hash(place?: (node: number) => number): number {
     const checkers = [...this.clusters.values()].flatMap((cluster) => cluster.checkers);
     return checkers.reduce((h, checker) => mix(h, checker.hash?.(place) ?? 0), 0);
+  }
+
+  private isBusy(world: WorldView, node: number): boolean {
+    const { source } = this;
+    if (world.nodes[node]?.waitsForDisk === true) return true;
+    return source.isWriting?.(world, node) === true || source.isWorking?.(world, node) === true;
   }
 
   private note(what: Property['needs']): void {

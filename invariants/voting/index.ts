@@ -1,6 +1,6 @@
-/** `consensus/voting` in its two forms: named by a test, and unasked. */
+/** `consensus/voting`: the rules that keep Paxos and PBFT safe across ballots. */
 import { runFact } from '../../sim/engine/index.ts';
-import type { Invariant, Monitor, RunFact, Warning, WorldView } from '../../sim/engine/index.ts';
+import type { Invariant, Monitor, RunFact } from '../../sim/engine/index.ts';
 import { VotingMonitor, type VoteSource } from './monitor.ts';
 import { Readings } from './readings.ts';
 
@@ -14,8 +14,6 @@ export const voting = {
   source: 'Lamport, the specification Voting, and Byzantizing Paxos by Refinement',
   correctOnly: true,
 } as const;
-
-const BROKEN = 'voting-rule-broken';
 
 const KEYS_OF_VOTES = [
   'vote forgotten',
@@ -32,7 +30,7 @@ function testedKeys({ hasBoundNode, hasBindingVote }: VotingMonitor): string[] {
 }
 
 /** `hintsFor` names the observed fields that may be misspelt. */
-export function namedVoting(
+export function votingOf(
   source: VoteSource,
   hintsFor: (fields: readonly string[]) => string[],
 ): Invariant {
@@ -64,66 +62,15 @@ export function namedVoting(
   return { ...voting, create: () => failing(new Readings([new VotingMonitor(source)]), null) };
 }
 
-function dropped(cause: 'excused' | 'unasked'): RunFact {
-  return runFact('check-outcome', { invariant: voting.id, outcome: 'dropped', cause });
-}
-
 function nullVotesIn({ likeliest }: Readings): RunFact[] {
   return likeliest.hasVoteForNull ? ['vote-for-null'] : [];
 }
 
 function factsOf(monitor: VotingMonitor): RunFact[] {
-  if (monitor.isExcused) return [dropped('excused')];
+  if (monitor.isExcused) {
+    return [
+      runFact('check-outcome', { invariant: voting.id, outcome: 'dropped', cause: 'excused' }),
+    ];
+  }
   return monitor.judged ? [] : testedKeys(monitor).map((key) => runFact('key-tested', key));
-}
-
-/** It only warns, so the run goes on to any violation. It ignores fields of another shape. */
-export function unaskedVoting(source: VoteSource): Invariant {
-  const create = (): Monitor => new Warner(new Readings([new VotingMonitor(source)]), []);
-  return { ...voting, isOnDemand: true, create };
-}
-
-class Warner implements Monitor {
-  /** No result lists a check that cannot fail. */
-  readonly judged = false;
-  private monitor: Readings | null;
-  private warnings: readonly Warning[];
-  /** What the monitor had seen when it warned. */
-  private lastFacts: readonly RunFact[] = [];
-
-  constructor(monitor: Readings | null, warnings: readonly Warning[]) {
-    this.monitor = monitor;
-    this.warnings = warnings;
-  }
-
-  afterEvent(world: WorldView, node: number): null {
-    if (this.monitor === null) return null;
-    const finding = this.monitor.afterEvent(world, node);
-    if (finding !== null) {
-      this.warnings = [{ ...finding, id: BROKEN }];
-      this.lastFacts = nullVotesIn(this.monitor);
-    }
-    if (finding !== null || this.monitor.likeliest.problems.length > 0) this.monitor = null;
-    return null;
-  }
-
-  warningsSoFar(): readonly Warning[] {
-    return this.warnings;
-  }
-
-  tallied(): readonly string[] {
-    if (this.warnings.length > 0) return [dropped('unasked'), ...this.lastFacts];
-    return this.monitor === null ? ['votes-unobserved'] : nullVotesIn(this.monitor);
-  }
-
-  fork(): Monitor {
-    const copy = new Warner(this.monitor?.fork() ?? null, this.warnings);
-    copy.lastFacts = this.lastFacts;
-    return copy;
-  }
-
-  /** A warning adds no states to an exhaustive search. */
-  hash(): number {
-    return 0;
-  }
 }

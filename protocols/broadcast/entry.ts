@@ -56,7 +56,7 @@ export const broadcastEntry: ProtocolEntry = {
       // A read returns the delivered posts, and not the value of a key.
       waived: [...WAIVED[order], 'history/exactly-once'],
       idle: nodes === 1 ? [totalOrder.id] : [],
-      onRequest: isFrugal ? [deliversAll.id, frugal.id] : [deliversAll.id],
+      kept: isFrugal ? [deliversAll.id, frugal.id] : [deliversAll.id],
     };
   },
   mutants: broadcastMutants.map((mutant) =>

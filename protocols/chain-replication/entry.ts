@@ -96,7 +96,7 @@ function promises(written: Readonly<Record<string, unknown>>, facts: ClusterFact
   return {
     ...(chosen.reads === 'tail' && !hasOneServer && { consistency: 'nothing' }),
     idle: hasOneServer ? [updatePropagation.id] : [],
-    onRequest: [progress.id],
+    kept: [progress.id],
     progress: hasOneServer || chosen.suspectMinMs >= leastSuspectMs(chosen, facts),
   };
 }

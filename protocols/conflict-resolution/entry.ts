@@ -131,7 +131,7 @@ function promises(
       ...(keepsSiblings(type) ? [] : [unseenStays.id]),
       ...(facts.nodes === 1 ? [strongConvergence.id] : []),
     ],
-    onRequest: [
+    kept: [
       ...(isCausal ? [causal.id] : []),
       concurrentUpdates.id,
       ...(keepsSiblings(type) ? [readIsReplaced.id] : []),

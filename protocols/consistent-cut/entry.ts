@@ -49,7 +49,7 @@ export const consistentCutEntry: ProtocolEntry = {
   invariants: [total, reliableChannels, partsComplete],
   unpromised: [liveness],
   promises: (_written, { nodes }) => ({
-    onRequest: [liveness.id],
+    kept: [liveness.id],
     idle: nodes === 1 ? [reliableChannels.id] : [],
   }),
   mutants: cutMutants.map((mutant) => mutantEntry('consistent-cut', mutant)),

@@ -5,7 +5,7 @@ import type {
   StatedPromises,
   Timeout,
 } from '../../sim/scenario/index.ts';
-import { onRequest } from './invariants/index.ts';
+import { further } from './invariants/index.ts';
 import type { MultiPaxosOptions } from './options.ts';
 import { paperRules } from './rules.ts';
 
@@ -28,7 +28,7 @@ export function promises(options: MultiPaxosOptions, facts: ClusterFacts): State
   if (!doQuorumsOverlap(options, facts)) return { ...level, atRisk: NEED_OVERLAP, progress: false };
   return {
     ...level,
-    onRequest: onRequest.map(({ id }) => id),
+    kept: further.map(({ id }) => id),
     progress: hasTimeForCampaigns(options, facts) && keepsItsLeader(options, facts),
   };
 }

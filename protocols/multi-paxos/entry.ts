@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { initialDisks, initialProblems } from './entry-initial.ts';
 import { optionWarnings, promises, timeouts } from './entry-promises.ts';
-import { internal, multiPaxosInvariants, onRequest } from './invariants/index.ts';
+import { internal, multiPaxosInvariants, further } from './invariants/index.ts';
 import { multiPaxosMutants, mutatedMultiPaxos } from './mutants/index.ts';
 import { scaledOptions, type MultiPaxosOptions } from './options.ts';
 import { administrationProblem } from './reconfiguration.ts';
@@ -94,7 +94,7 @@ export const multiPaxosEntry: ProtocolEntry = {
   weakenedBy: ['reads'],
   promises: (written, facts) => promises(options(written, facts, []), facts),
   invariants: multiPaxosInvariants,
-  unpromised: onRequest,
+  unpromised: further,
   promisesProgress: true,
   internal: internal.map(({ id }) => id),
   mutants: multiPaxosMutants.map((mutant) => mutantEntry('multi-paxos', mutant, mutant.options)),

@@ -26,7 +26,7 @@ export function promisesWith(options: PbftOptions, facts: ClusterFacts): StatedP
   const mayDamageMacs = options.authenticators === true && facts.byzantine;
   return {
     atRisk: mayDamageMacs ? [liveness.id] : [],
-    onRequest: [everyClientServed.id],
+    kept: [everyClientServed.id],
     progress: recoversInTime(options, facts),
   };
 }

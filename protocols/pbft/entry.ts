@@ -1,6 +1,6 @@
 /** Registers PBFT for scenarios: its options, invariants and mutants. */
 import { z } from 'zod';
-import { internal, onRequest, pbftInvariants } from './invariants/index.ts';
+import { internal, further, pbftInvariants } from './invariants/index.ts';
 import { mutatedPbft, pbftMutants } from './mutants/index.ts';
 import { scaledOptions, type PbftOptions } from './options.ts';
 import { erase } from '../../sim/engine/index.ts';
@@ -85,7 +85,7 @@ export const pbftEntry: ProtocolEntry = {
   allToAll: { selects: ({ type }) => type === 'Prepare' || type === 'Commit' },
   consistency: 'linearizable',
   invariants: pbftInvariants,
-  unpromised: onRequest,
+  unpromised: further,
   internal: internal.map(({ id }) => id),
   lies: pbftLies,
   mutants: pbftMutants.map((mutant) => mutantEntry('pbft', mutant, mutant.options)),

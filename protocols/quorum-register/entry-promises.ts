@@ -8,7 +8,7 @@ export function registerPromises(options: RegisterOptions, facts: ClusterFacts):
     ...(!isLinearizable(options, facts.nodes) && { consistency: 'nothing' }),
     // It compares one node with another.
     idle: facts.nodes === 1 ? ['quorum-register/one-value-a-timestamp'] : [],
-    onRequest: [
+    kept: [
       'quorum-register/progress',
       ...(convergesInTime(options, facts) ? ['quorum-register/liveness'] : []),
     ],

@@ -67,7 +67,7 @@ export const registerMutants: readonly RuleMutant<AllRules>[] = [
     description:
       'Anti-entropy hashes only the keys, so replicas with different values appear equal.',
     violates: ['quorum-register/liveness'],
-    needs: ['clients', 'anti-entropy'],
+    needs: ['clients', 'anti-entropy', 'quiescence'],
     minNodes: 2,
     sources: ['Dynamo (SOSP 2007) §4.7: leaves are hashes of the values'],
     rules: { fingerprint: (key) => paperRules.fingerprint(key, initial) },

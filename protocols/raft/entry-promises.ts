@@ -30,7 +30,7 @@ export function raftPromises(
   return {
     progress,
     survivesLastingCut: options.preVote && options.checkQuorum,
-    onRequest: [redirectExpires.id, boundedProbes.id],
+    kept: [redirectExpires.id, boundedProbes.id],
     ...(options.reads === 'local' && { consistency: 'nothing' }),
   };
 }

@@ -18,7 +18,7 @@ export function replicationPromises(
       ...(mayFallBack ? ['replication/visible-is-stored'] : []),
     ],
     idle: nodes === 1 ? ['replication/same-log', 'replication/counted-is-stored'] : [],
-    onRequest: ['replication/progress', ...(mayFallBack ? ['replication/resumes-waiting'] : [])],
+    kept: ['replication/progress', ...(mayFallBack ? ['replication/resumes-waiting'] : [])],
     progress: keepsPrimary(options, facts) && resolvesSplitVotes(options, facts),
   };
 }

@@ -45,7 +45,7 @@ export const twoGeneralsEntry: ProtocolEntry = {
   promises: ({ enough }, { nodes }) => ({
     atRisk: enough === undefined || nodes === 1 ? [] : [agreement.id],
     idle: nodes === 1 ? [agreement.id] : [],
-    onRequest: [liveness.id],
+    kept: [liveness.id],
   }),
   mutants: generalsMutants.map((mutant) => mutantEntry('two-generals', mutant)),
 };

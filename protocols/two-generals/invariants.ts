@@ -22,7 +22,6 @@ export const attack: Invariant = {
 
 export const liveness: Invariant = {
   id: 'two-generals/liveness',
-  isAddition: true,
   holdsOnceJudged: true,
   needsOnlyQuorum: false,
   deadlineMs: ({ options }) => nightMs(options),

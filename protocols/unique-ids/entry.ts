@@ -16,6 +16,6 @@ export const uniqueIdsEntry: ProtocolEntry = {
   invariants: [uniqueness],
   unpromised: [alwaysIssues],
   // It answers every command with an id.
-  promises: () => ({ waived: ['history/exactly-once'], onRequest: [alwaysIssues.id] }),
+  promises: () => ({ waived: ['history/exactly-once'], kept: [alwaysIssues.id] }),
   mutants: idMutants.map((mutant) => mutantEntry('unique-ids', mutant)),
 };

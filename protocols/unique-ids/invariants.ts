@@ -13,7 +13,6 @@ export const uniqueness: Invariant = {
 
 export const alwaysIssues: Invariant = {
   id: 'unique-ids/always-issues',
-  isAddition: true,
   title: "a running generator issues an id for every client's request, whatever its clock says",
   source: 'Snowflake, README: "uncoordinated" (high availability)',
   create: () => new AlwaysIssues(),
@@ -30,7 +29,9 @@ class AlwaysIssues implements Monitor {
     if (state === null) return null;
     const before = this.given[node];
     this.given[node] = state.given;
-    if (world.caller < 0) return null;
+    // A light world does not say whether a client has called.
+    const { caller = -1 } = world as Partial<World>;
+    if (caller < 0) return null;
     this.isVacuous = false;
     if (state.given !== before) return null;
     const name = nodeIdOf(world, node);

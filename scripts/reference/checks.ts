@@ -1,13 +1,14 @@
 /** The checks that `schism list invariants` lacks, because no built-in protocol has them. */
 import { recordedHistory } from '../../invariants/history/of-programs.ts';
 import { agreement, anyRaft, locks, sameData } from '../../invariants/index.ts';
-import { termination, voting } from '../../invariants/index.ts';
+import { oneVote, termination, voting } from '../../invariants/index.ts';
 import { coreInvariants } from '../../sim/compiled/invariants.ts';
 import { handlersDoNotThrow, type Invariant } from '../../sim/engine/index.ts';
 import { WARNING_GROUP } from '../../sim/engine/warnings.ts';
 import { clusterDecides, decidesAfterLies, everyMemberDecides } from '../../sim/faults/index.ts';
 import { plainInvariants } from '../../sim/rules/index.ts';
 import { deterministic, ruleInvariant } from '../../sim/load/registry/state-machine/invariants.ts';
+import { confirmedWriteCommitted } from '../../sim/programs/classes/confirmed-writes.ts';
 import { noMisuse, noUncaughtError } from '../../sim/programs/cluster/checks/built-in.ts';
 import { comesBack } from '../../sim/programs/cluster/checks/comes-back.ts';
 import { noUnhandledException } from '../../sim/programs/cluster/checks/exceptions.ts';
@@ -60,7 +61,7 @@ export function checks(): string {
     section('HTTP services', ofServices()),
     section('Workloads over an adapter', ofAdapters()),
     section('Maelstrom nodes', ofMaelstrom()),
-    section('Your Raft', [...raft.invariants, ...raft.unpromised]),
+    section('Your Raft', [...raft.invariants, ...raft.unpromised, confirmedWriteCommitted]),
     section('Your protocol, class or state machine', ofProtocols()),
     section('WebAssembly', coreInvariants),
     '## Your rules',
@@ -103,6 +104,7 @@ function ofProtocols(): Check[] {
     agreement(() => []),
     termination(holds, { needsOnlyQuorum: true }),
     voting,
+    oneVote,
     locks,
     sameData,
     everyMemberDecides,

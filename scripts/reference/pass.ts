@@ -8,12 +8,12 @@ import { planParts, targetOf, typicalFaultOf } from '../../sim/faults/index.ts';
 import type { Fault } from '../../sim/faults/index.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { classEntry, entryOf } from '../../sim/load/registry/module-entry.ts';
+import { checksOfFields } from '../../sim/load/registry/own-defaults.ts';
 import type { LoadClass } from '../../sim/programs/classes/index.ts';
 import { invariantsFor } from '../../sim/programs/classes/invariants.ts';
 import { programsEntry, type Cluster } from '../../sim/programs/cluster/entry.ts';
 import { chosenIds, knownInvariants, USUAL_FAULTS } from '../../sim/scenario/index.ts';
-import type { ProtocolEntry } from '../../sim/scenario/index.ts';
-import type { Wanted } from '../../sim/scenario/requirements.ts';
+import type { ProtocolEntry, Wanted } from '../../sim/scenario/index.ts';
 import { extraFaultNames } from '../../sim/scenario/schema/extra-faults.ts';
 import { programs as programsSchema } from '../../sim/scenario/schema/programs.ts';
 import { ofLinks, ofProtocols } from '../../sim/search/strategies/timed.ts';
@@ -69,7 +69,8 @@ function faultRows(): Row[] {
 function faultCell(name: string, fault: Fault, type: Column): string {
   if (!mayHave({ type, isFifo: false }, targetOf(fault))) return 'cannot';
   if (type !== 'programs') {
-    if (OF_PROTOCOLS.includes(name)) return DEFAULT;
+    if (OF_PROTOCOLS.includes(name) || (type === 'class' && name === 'cut-broadcast'))
+      return DEFAULT;
     return OF_SWARM.includes(name) ? SELDOM : ON_REQUEST;
   }
   if (OF_PROGRAMS.includes(name)) return DEFAULT;
@@ -94,8 +95,15 @@ const CHECKS: Readonly<Record<string, readonly string[]>> = {
   ],
   'every operation of a client ends after the faults': ['programs/operations-end'],
   'a restarted program stays up': ['programs/comes-back'],
-  'the cluster [commits again](liveness.md) after the faults': ['raft/liveness'],
+  'the cluster [commits again](liveness.md) after the faults': [
+    'raft/liveness',
+    'liveness/every-member-decides',
+  ],
   'promises and [votes](class-reference.md#votes) follow the rules of Paxos': ['consensus/voting'],
+  'a replica casts [one vote](class-reference.md#one-vote) in a view': ['consensus/one-vote'],
+  'a Raft confirms only [committed writes](class-reference.md#answers-to-clients)': [
+    'raft/confirmed-write-committed',
+  ],
   'votes respect [the locks](class-reference.md#locks) of Tendermint or HotStuff': [
     'consensus/locks',
   ],
@@ -115,17 +123,28 @@ async function checkRows(): Promise<Row[]> {
 function checkCells(column: Column, entry: ProtocolEntry): (ids: readonly string[]) => string {
   const workload = { clients: 1, operations: 'register' };
   const wanted = (column === 'programs' ? {} : { workload }) as Wanted;
-  // The engine always checks the handlers, and a protocol module can export `agreement`.
+  // The engine always checks the handlers.
   const chosen = [handlersDoNotThrow.id, ...chosenIds(wanted, entry, catalogue)];
+  if (column !== 'programs') chosen.push(...checksOfFields(OF_VOTERS));
   const known = knownInvariants(entry, catalogue).map(({ id }) => id);
-  if (column === 'protocol') known.push('consensus/agreement');
   return (ids) => {
     if (ids.some((id) => chosen.includes(id))) return DEFAULT;
     return ids.some((id) => known.includes(id)) ? ON_REQUEST : 'never';
   };
 }
 
-/** The nodes of the examples show every field that turns a check on. No node is started. */
+/** The fields that turn a check on, besides those of a Raft. */
+const OF_VOTERS = {
+  decisions: [],
+  promised: null,
+  accepted: [],
+  votes: [],
+  lock: null,
+  quorum: 3,
+  lastApplied: 0,
+  appliedData: {},
+};
+
 const observe = () => ({ role: 'follower', term: 0, commitIndex: 0, log: [], decisions: [] });
 const protocol = { name: 'own', start: observe, observe, onMessage: {}, onTimer: {} };
 
@@ -136,7 +155,7 @@ function protocolEntry(): ProtocolEntry {
 function entryOfClass(): ProtocolEntry {
   const probed = { seen: observe(), takesCommands: true };
   const checks = invariantsFor({} as never, probed as never);
-  const load = () => ({ protocol, exported: {}, fields: [], ...checks });
+  const load = () => ({ protocol, exported: {}, seen: observe(), ...checks });
   return orThrow(classEntry(load as unknown as LoadClass, 'own', 'own', {}));
 }
 

@@ -13,8 +13,7 @@ export type CheckEnding = {
   /** `vacuous`: its monitor says so. `on-demand`: it waits for a report that need not come. */
   | { readonly outcome: 'nothing-to-check'; readonly cause?: 'vacuous' | 'on-demand' }
   | { readonly outcome: 'undecided'; readonly cause: WhyUndecided }
-  /** `unlisted`: it is a default, and the list `invariants` leaves it out. */
-  | { readonly outcome: 'off'; readonly cause: 'skipped' | 'unlisted'; readonly isOnDemand?: true }
+  | { readonly outcome: 'off'; readonly cause: 'skipped' }
 );
 
 export type WhyUndecided =
@@ -59,7 +58,7 @@ export type CheckNote = { readonly invariant: string } & (
   | { readonly outcome: 'abandoned'; readonly phase: AddedPhase; readonly cause: string }
 );
 
-export type AddedPhase = 'bare-quorum' | 'lasting-faults' | 'long-run';
+export type AddedPhase = 'bare-quorum' | 'further-requests' | 'lasting-faults' | 'long-run';
 
 /** A check of progress is `decided` or `open`. Each other note adds why, or what it has seen. */
 type ProgressNote =
@@ -72,5 +71,5 @@ type ProgressNote =
   | { readonly outcome: 'excused'; readonly cause: string; readonly isFinal?: boolean }
   /** A limit on events ended it before its deadline: that of a search's check, or the run's. */
   | { readonly outcome: 'cut'; readonly cause: 'check' | 'run' }
-  /** It saw a stall under a demand that the test has not made. */
-  | { readonly outcome: 'stalled'; readonly cause: 'unasked' | 'idle' | 'further-requests' };
+  /** A member stayed behind, as it may in some right code, and the test has not named the check. */
+  | { readonly outcome: 'stalled'; readonly cause: 'unasked' | 'idle' };

@@ -184,6 +184,8 @@ export interface Invariant {
    * Without this field, a violation in such a run is a warning.
    */
   readonly needsOnlyQuorum?: boolean;
+  /** For `eventually`: it is about every learner or client, so a fault of any link excuses it. */
+  readonly needsEveryLink?: boolean;
   /**
    * Its `atEnd` reports what has not happened yet. A search gives such a run the time that
    * `overtimeUntil` asks for, and a report shows where programs wait. Default: false.
@@ -191,7 +193,7 @@ export interface Invariant {
   readonly waitsForProgress?: boolean;
   /** It waits for reports that the code may never make, so results omit it while it is untested. */
   readonly isOnDemand?: boolean;
-  /** A scenario whose `invariants` lists only such invariants keeps its defaults too. */
+  /** Has no effect: a name under `invariants` always adds to the defaults. */
   readonly isAddition?: boolean;
   /** A run makes more requests for it, so a trace that does not list it replays without it. */
   readonly extendsRun?: boolean;

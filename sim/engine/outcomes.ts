@@ -1,6 +1,7 @@
 /** The notes of a run about its checks. sim/evidence counts them over all runs. */
 import type { AddedPhase, CheckNote } from './check-outcome.ts';
 import { handlersDoNotThrow, isEventual, type Invariant } from './monitor.ts';
+import type { WorldView } from './view.ts';
 import type { World, WorldConfig } from './world-interface.ts';
 
 /** The codes of the warnings that tell an outcome. */
@@ -8,7 +9,6 @@ export const STALLED = 'progress-stalled';
 export const STALL_EXCUSED = 'stall-excused';
 export const CHECK_CUT = 'progress-check-cut';
 export const IDLE_LAG = 'idle-member-stays-behind';
-export const LATER_STALL = 'stalled-on-further-requests';
 
 export function noteOutcome(world: World, outcome: CheckNote): void {
   world.outcomes = [...(world.outcomes ?? []), outcome];
@@ -45,8 +45,7 @@ export function warningOfOutcome({ invariant, outcome, cause }: CheckNote): stri
   if (outcome === 'excused') return `${STALL_EXCUSED}: ${invariant}`;
   if (outcome === 'cut') return `${CHECK_CUT}: ${invariant}`;
   if (outcome !== 'stalled') return null;
-  if (cause === 'unasked') return STALLED;
-  return `${cause === 'idle' ? IDLE_LAG : LATER_STALL}: ${invariant}`;
+  return cause === 'unasked' ? STALLED : `${IDLE_LAG}: ${invariant}`;
 }
 
 /** Whether the scenario wants this warning of a check to end the run, as the check's violation. */
@@ -62,6 +61,25 @@ export function stallCheckOf({ invariants, hosts }: WorldConfig, id: string): In
   const check = invariants.find((one) => one.id === id);
   if (check === undefined || !isEventual(check) || check.together !== undefined) return null;
   return hosts === undefined || check.deadlineMs !== undefined ? check : null;
+}
+
+/** Whether the check is on by default, so that the code's author has not said that it applies. */
+export function isUnnamed(world: WorldView, id: string): boolean {
+  return (world as Partial<World>).config?.named?.has(id) === false;
+}
+
+/** A longer timer does housekeeping, and is no timeout of a protocol. */
+const LONGEST_TIMEOUT_US = 60_000_000;
+
+/** The longest timeout for which a running node waits, in microseconds. */
+export function longestTimeoutUs(world: WorldView): number {
+  let longest = 0;
+  for (const { timers } of (world as World).nodes) {
+    for (const { armed, lengthUs } of timers?.values() ?? []) {
+      if (armed && lengthUs <= LONGEST_TIMEOUT_US) longest = Math.max(longest, lengthUs);
+    }
+  }
+  return longest;
 }
 
 /** `faultsPending`, without the faults that only stay in force. */

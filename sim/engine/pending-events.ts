@@ -195,15 +195,17 @@ export class PendingEvents {
     key: string,
     deadline: number,
     cause: number,
+    lengthUs = 0,
   ): void {
     const id = timerId(name, key);
     let timer = timers.get(id);
     if (timer === undefined) {
-      timer = { name, key, armed: false, deadline: 0, queuedAt: 0, slot: -1, cause };
+      timer = { name, key, armed: false, deadline: 0, lengthUs, queuedAt: 0, slot: -1, cause };
       timers.set(id, timer);
     }
     timer.armed = true;
     timer.deadline = deadline;
+    timer.lengthUs = lengthUs;
     timer.cause = cause;
     if (timer.slot >= 0 && timer.queuedAt <= deadline) return;
     if (timer.slot >= 0) this.remove(this.slots[timer.slot] as PendingEvent);

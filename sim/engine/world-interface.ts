@@ -179,8 +179,8 @@ export interface WorldConfig {
   readonly invariants: readonly Invariant[];
   /** The ids of invariants that are turned off, although a monitor of others may report them. */
   readonly skipped?: readonly string[];
-  /** The defaults that the scenario's `invariants` and `skip` both leave out. */
-  readonly unlisted?: readonly Pick<Invariant, 'id' | 'isOnDemand'>[];
+  /** The ids of the invariants that the scenario asks for by name. The others are defaults. */
+  readonly named?: ReadonlySet<string>;
   readonly known?: readonly KnownEntry[];
   /** The id or the code of a warning that ends the run as a violation. */
   readonly stopsAtWarning?: string;

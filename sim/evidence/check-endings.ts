@@ -22,26 +22,18 @@ export function checkEndings(scenario: Scenario, world: World, shown: Shown): Ch
   ]);
   checked.delete(handlersDoNotThrow.id);
   const skipped = (scenario.skip ?? []).filter((id) => !checked.has(id));
-  const unlisted = (config.unlisted ?? []).filter(({ id }) => !checked.has(id));
   return [
     ...[...checked].map((id) => endingOf(id, world, shown, !unjudged.includes(id))),
     ...skipped.map((invariant): CheckEnding => ({ invariant, outcome: 'off', cause: 'skipped' })),
-    ...unlisted.map(({ id, isOnDemand }): CheckEnding => {
-      return {
-        invariant: id,
-        outcome: 'off',
-        cause: 'unlisted',
-        ...(isOnDemand && { isOnDemand }),
-      };
-    }),
   ];
 }
 
 function endingOf(invariant: string, world: World, shown: Shown, isJudged: boolean): CheckEnding {
-  if (shown.vacuous.includes(invariant)) {
-    return { invariant, outcome: 'nothing-to-check', cause: 'vacuous' };
-  }
   const check = world.config.invariants.find(({ id }) => id === invariant);
+  if (shown.vacuous.includes(invariant)) {
+    const cause = check?.isOnDemand === true ? 'on-demand' : 'vacuous';
+    return { invariant, outcome: 'nothing-to-check', cause };
+  }
   const isWaiting = !isJudged && check?.isOnDemand === true;
   const about = { invariant, ...(!isJudged && !isWaiting && { isUnjudged: true as const }) };
   if (wasViolated(invariant, world)) return { ...about, outcome: 'violated' };

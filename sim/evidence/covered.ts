@@ -133,8 +133,8 @@ export function requestsText(requests: Readonly<Record<string, number>>): string
 
 export const NO_REPLY_CHECKED = 'no workload.clients, so no reply was checked';
 const NO_VOTE_CHECKED =
-  'no vote was checked: in a Paxos or PBFT, observe `promised` and `accepted` and name ' +
-  'consensus/voting, to catch a lost promise or an unsafe vote before nodes disagree';
+  'no vote was checked: in a Paxos or PBFT, observe `promised` and `accepted`, ' +
+  'to catch a lost promise or an unsafe vote before nodes disagree';
 
 /** The row `Covered`: `200 runs, 68m of virtual time; faults: 473 crashes, 35 partitions` */
 export function coveredText(covered: Covered): string {

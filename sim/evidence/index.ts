@@ -7,7 +7,6 @@ export { addTally, tallyRun } from './tally.ts';
 export type { Tally } from '../engine/index.ts';
 export { mayViolate, undecidedIn, unseenViolationGaps, wantsViolation } from './outcome.ts';
 export { judgedIn, unjudgedRuns } from './outcomes.ts';
-export { unlistedGaps } from './unlisted.ts';
 export { suspiciousSteps } from './suspicious-steps.ts';
 export { OF_CHECKS, refusalWarnings, warningIdOf, warningsOf } from './warnings.ts';
 export { unmetNeeds, unusedKeyWarnings, unusedSettings } from './unused-settings.ts';

@@ -111,7 +111,7 @@ export interface CheckCounts {
   readonly nothingToCheck?: number;
   /** By cause, such as `checker-gave-up`, `event-limit` or `no-quiet-phase`. */
   readonly undecided?: Readonly<Record<string, number>>;
-  /** The scenario skips it, or its `invariants` leaves this default out. */
+  /** The scenario skips it. */
   readonly off?: number;
 }
 

@@ -1,5 +1,5 @@
 /** Tells each stall that failed no run, and each check of progress that got no answer. */
-import { CHECK_CUT, IDLE_LAG, LATER_STALL } from '../engine/index.ts';
+import { CHECK_CUT, IDLE_LAG } from '../engine/index.ts';
 import { STALL_EXCUSED, STALLED, type Tally } from '../engine/index.ts';
 import { described, reason, type Reason } from '../reasons/index.ts';
 import { runFeatures } from './features.ts';
@@ -9,7 +9,7 @@ export function progressWarnings(tally: Readonly<Tally>): Reason[] {
   const told = [...excusedStalls(tally), ...cutChecks(tally)];
   if (tally.searched === undefined) return told;
   const decided = runsByCheck(tally, 'decided');
-  const stalled = (cause: 'unasked' | 'idle' | 'further-requests'): [string, number][] =>
+  const stalled = (cause: 'unasked' | 'idle'): [string, number][] =>
     Object.entries(runsByCheck(tally, 'stalled', cause));
   const open = Object.entries(runsByCheck(tally, 'open')).flatMap(([invariant, runs]) => {
     const checked = decided[invariant] ?? 0;
@@ -20,13 +20,10 @@ export function progressWarnings(tally: Readonly<Tally>): Reason[] {
   });
   return [
     ...stalled('unasked').map(([invariant, runs]) =>
-      reason(STALLED, { invariant, runs, checked: decided[invariant] ?? 0 }),
+      reason(STALLED, { invariant, runs, checked: runs + (decided[invariant] ?? 0) }),
     ),
     ...told,
     ...stalled('idle').map(([invariant, runs]) => reason(IDLE_LAG, { invariant, runs })),
-    ...stalled('further-requests').map(([invariant, runs]) =>
-      reason(LATER_STALL, { invariant, runs }),
-    ),
     ...open,
   ];
 }

@@ -37,7 +37,7 @@ export function protocolNotes(scenario: Scenario, world: World): CheckNote[] {
   const open = [...world.unjudged, ...lackingPhase(world)];
   const notes = world.config.invariants.flatMap((invariant): CheckNote[] => {
     const { id } = invariant;
-    if (!open.includes(id) || isSometimesRule(scenario, id)) return [];
+    if (!open.includes(id) || invariant.isOnDemand || isSometimesRule(scenario, id)) return [];
     const isUsers = isOwn && !isBuiltIn(id);
     if (!isEventual(invariant)) return isUsers ? [lacks(id, 'subject')] : [];
     const isAsked = scenario.strict === true || scenario.invariants?.includes(id) === true;
@@ -56,8 +56,7 @@ export function isBuiltIn(id: string): boolean {
   builtInIds ??= new Set([
     ...invariants().map(({ invariant }) => invariant.id),
     ...RAFT_EARLY_WARNINGS,
-    'consensus/voting',
-    'consensus/locks',
+    'raft/confirmed-write-committed',
   ]);
   return builtInIds.has(id) || isMemberCheck(id) || /^(?:state-machine|consensus)\//.test(id);
 }
@@ -78,9 +77,8 @@ export function positionFacts(world: World): RunFact[] {
 export function decisionFacts({ protocol }: Scenario, world: World): RunFact[] {
   if (catalogue.protocols.has(protocol)) return [];
   const seen = observationsIn(world);
-  if (seen.some(({ decided, leads, log }) => decided > 0 || (leads && log === null))) {
-    return ['has-decision'];
-  }
+  const showsOne = seen.some(({ decided, leads, log }) => decided > 0 || (leads && log === null));
+  if (showsOne || world.hasDeciderStopped === true) return ['has-decision'];
   if (seen.every(omitsDecisions)) return [];
   const shouldDecide = seen.some(({ log, quorum }) => log !== null || quorum !== undefined);
   return shouldDecide ? ['no-decision'] : [];

@@ -17,7 +17,8 @@ export function raftReasons(
   const lacks = recordsIn(tally, 'raft-lacks').filter(
     (one) => one.isOptional === isOptional && one.count === tally.runs,
   );
-  const found = NEEDS.flatMap((what) => {
+  const needed = electsOnly(scenario, tally).length > 0 ? [] : NEEDS;
+  const found = needed.flatMap((what) => {
     const ids = lacks.filter(({ needs }) => needs === what).map(({ invariant }) => invariant);
     if (ids.length === 0) return [];
     const data = { invariants: ids, ...(!isOptional && { asked: ids }) };
@@ -29,4 +30,20 @@ export function raftReasons(
     found.push(reason('raft-liveness-untested', {}, featuresOf(scenario, tally)));
   }
   return found;
+}
+
+/** A Raft that is still being written elects before it replicates. */
+export function electionWarnings(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
+  const invariants = electsOnly(scenario, tally);
+  return invariants.length === 0 ? [] : [reason('raft-only-elects', { invariants })];
+}
+
+/** The untested invariants of a Raft that has leaders but no entry, unless its test wants one. */
+function electsOnly(scenario: Scenario, tally: Readonly<Tally>): string[] {
+  const { invariants: named = [], workload } = scenario;
+  const lacks = recordsIn(tally, 'raft-lacks').filter(({ count }) => count === tally.runs);
+  const isLacking = (what: string): boolean => lacks.some(({ needs }) => needs === what);
+  const ids = lacks.map(({ invariant }) => invariant);
+  const isAsked = (workload?.clients ?? 0) > 0 || ids.some((id) => named.includes(id));
+  return isLacking('entry') && !isLacking('leader') && !isAsked ? ids : [];
 }

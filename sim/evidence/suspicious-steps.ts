@@ -1,7 +1,6 @@
 /** Steps that look wrong but prove nothing. They may explain a failure, so it shows them too. */
 import { namesIn, recordsIn, type RaftSuspicion, type Tally } from '../engine/index.ts';
 import { isCode, reason, type Reason } from '../reasons/index.ts';
-import { runsByCheck } from './outcomes.ts';
 
 const MOST_EXCEPTIONS = 8;
 
@@ -15,8 +14,22 @@ export function suspiciousSteps(tally: Readonly<Tally>): Reason[] {
   const exceptions = recordsIn(tally, 'unhandled-exception')
     .slice(0, MOST_EXCEPTIONS)
     .map(({ program, exception }) => reason('unhandled-exception', { program, exception }));
-  const runs = runsByCheck(tally, 'dropped', 'unasked')['consensus/voting'];
-  const votes = runs === undefined ? [] : [reason('voting-rule-broken', { runs })];
   const unstored = tally['counted-not-stored'] ? [reason('counted-not-stored', {})] : [];
-  return [...steps, ...votes, ...unstored, ...exceptions];
+  return [...steps, ...unstored, ...exceptions];
+}
+
+/** By suspicion that only other voters or quorums can explain, the check that has it. */
+const CHECKS_OF_STEPS: Readonly<Partial<Record<string, string>>> = {
+  'commit-on-minority': 'raft/commit-on-majority',
+  'votes-missing': 'raft/leader-has-votes',
+  'old-term-committed': 'raft/commit-in-own-term',
+};
+
+/** A class or a module reports nothing late, so a late report cannot explain these steps. */
+export function unexplainedSteps(tally: Readonly<Tally>): Reason[] {
+  if (tally['raft-read-directly'] === undefined) return [];
+  const invariants = namesIn(tally, 'raft-suspicion').flatMap(
+    (step) => CHECKS_OF_STEPS[step] ?? [],
+  );
+  return invariants.length === 0 ? [] : [reason('raft-step-unexplained', { invariants })];
 }

@@ -9,6 +9,7 @@ import { outcomesOfRuns, runsByCheck } from './outcomes.ts';
 
 const PHASES: Readonly<Record<AddedPhase, string>> = {
   'bare-quorum': 'the phase in which only a quorum runs',
+  'further-requests': 'the further requests after a check of progress',
   'lasting-faults': 'the watch for a stall under faults that never end',
   'long-run': 'the time that it adds to a run',
 };

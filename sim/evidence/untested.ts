@@ -67,8 +67,10 @@ export function namedReasons(scenario: Scenario, tally: Readonly<Tally>): Reason
 
 /** Null unless the invariant needs an optional field that no run has reported. */
 export function missingFieldReason(id: string, tally: Readonly<Tally>): Reason | null {
-  const unreported = recordsIn(tally, 'field-unreported').find(({ invariant }) => invariant === id);
-  if (unreported === undefined || unreported.count !== tally.runs) return null;
+  const unreported = recordsIn(tally, 'field-unreported').find(
+    ({ invariant, count }) => invariant === id && count === tally.runs,
+  );
+  if (unreported === undefined) return null;
   const { field } = unreported;
   const message = `no run tested ${id}: no node reported \`${field}\`; observe that field too`;
   return described('named-untested', message, { invariants: [id], field });

@@ -1,7 +1,8 @@
 /** What a pass did not test, although the test may well be right as it is. */
 import { countsOf, hasFact, namesIn, NODE_DOWN, recordsIn } from '../engine/index.ts';
-import { CHECK_CUT, ENDED_EARLY, IDLE_LAG, LATER_STALL, STALL_EXCUSED } from '../engine/index.ts';
+import { CHECK_CUT, ENDED_EARLY, IDLE_LAG, STALL_EXCUSED } from '../engine/index.ts';
 import type { Tally } from '../engine/index.ts';
+import { IDLE_PROGRESS, isMemberCheck, PROGRESS } from '../faults/index.ts';
 import { entriesOf, PROGRESS_AFTER_LIES, type FaultName } from '../faults/index.ts';
 import { faultModelOf, USUAL_FAULTS, type Scenario } from '../scenario/index.ts';
 import { askedChecks, askedDecision, askedFor, askedUnlessUnlucky, type Asked } from './asked.ts';
@@ -19,13 +20,12 @@ import { inEveryRun, runsByCheck, untestedIn } from './outcomes.ts';
 import { lockWarnings } from './locks.ts';
 import { maelstromWarnings } from './maelstrom.ts';
 import { progressWarnings } from './progress.ts';
-import { raftReasons } from './raft-inconclusive.ts';
+import { electionWarnings, raftReasons } from './raft-inconclusive.ts';
 import { reason, rowOf, type Reason } from '../reasons/index.ts';
 import { slipGaps } from './slips.ts';
 import { slowPackageWarnings } from './slow-packages.ts';
-import { suspiciousSteps } from './suspicious-steps.ts';
+import { suspiciousSteps, unexplainedSteps } from './suspicious-steps.ts';
 import { undecidedWarnings } from './undecided.ts';
-import { unlistedGaps, unlistedIn } from './unlisted.ts';
 import { namedGaps } from './untested.ts';
 import { unmetNeeds, unusedSettings } from './unused-settings.ts';
 import { vacuousWarnings } from './vacuous.ts';
@@ -37,7 +37,6 @@ export const OF_CHECKS: readonly string[] = [
   STALL_EXCUSED,
   CHECK_CUT,
   IDLE_LAG,
-  LATER_STALL,
 ];
 
 /** The id of the engine's `Warning`. Null if the reason is about no step of the code under test. */
@@ -63,17 +62,12 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
     ...Object.keys(runsByCheck(tally, 'dropped', 'node-down')).map((invariant) =>
       reason(NODE_DOWN, { invariant }),
     ),
-    ...unlistedGaps(scenario, unlistedIn(tally)),
     ...namedGaps(scenario, tally),
     ...progressWarnings(tally),
     ...undecidedWarnings(scenario, tally),
     ...slipGaps(tally),
     ...connectionWarnings(scenario, tally),
     ...(runsWithoutSaved > 0 && runsWithoutSaved === tally.runs ? [reason('no-saved', {})] : []),
-    // A store that never shows a write has the gap `history-writes-unread`.
-    ...(tally['updates-lost'] && tally['has-read-of-write']
-      ? [reason('eventual-updates-lost', {})]
-      : []),
     ...(tally['orders-differ'] ? [reason('order-unstated', {})] : []),
     ...(isEarly ? [reason('exited-before-faults', { programs })] : []),
     ...(isFaultless(tally) ? [] : unusedFaultKinds(scenario, tally)),
@@ -82,12 +76,17 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
     ...(problem === undefined ? [] : [reason('raft-other-shape', { problem })]),
     ...(tally['raft-term-lost'] ? [reason('raft-term-lost', {})] : []),
     ...suspiciousSteps(tally),
+    ...unexplainedSteps(tally),
+    ...recordsIn(tally, 'fields-unfit')
+      .slice(0, 1)
+      .map(({ invariant, problem }) => reason('fields-unfit', { invariant, problem })),
     ...excusedVotes(scenario, tally),
     ...lockWarnings(tally),
     ...outageExitWarnings(tally),
     ...(reply === undefined ? [] : [reason('malformed-reply', { reply })]),
     ...recordsIn(tally, 'no-traps').map(({ file, why }) => reason('no-traps', { file, why })),
     ...raftReasons(scenario, tally, { isOptional: true }),
+    ...electionWarnings(scenario, tally),
     ...(unread.length === 0 ? [] : [reason('report-unread', { programs: unread })]),
     ...unexplainedErrors(tally),
     ...recordsIn(tally, 'symbol-differs').map(({ values, field }) =>
@@ -221,7 +220,12 @@ function protocolGaps(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
     inEveryRun(tally, runsByCheck(tally, 'lacks', what));
   const about = (invariants: string[]) => ({ invariants, ...askedChecks(scenario, invariants) });
   const gaps = vacuousWarnings(scenario, tally);
-  const withoutPhase = alwaysLacking('quiet-phase');
+  // Only a search sends the commands of these checks.
+  const isOwed = (id: string): boolean =>
+    tally.searched !== undefined ||
+    scenario.invariants?.includes(id) === true ||
+    !(isMemberCheck(id) || [IDLE_PROGRESS, PROGRESS].includes(id));
+  const withoutPhase = alwaysLacking('quiet-phase').filter(isOwed);
   if (withoutPhase.length > 0) gaps.push(livenessUntested(withoutPhase, scenario, tally));
   const unexercised = alwaysLacking('subject');
   if (unexercised.length > 0) gaps.push(reason('never-exercised', about(unexercised)));
@@ -233,6 +237,7 @@ function protocolGaps(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   const ofRaft = [
     ...raftReasons(scenario, tally),
     ...raftReasons(scenario, tally, { isOptional: true }),
+    ...electionWarnings(scenario, tally),
   ];
   if (tally['no-decision'] && !tally['has-decision'] && ofRaft.length === 0) {
     const asked = askedDecision(scenario, []);

@@ -120,15 +120,20 @@ export { CLUSTER_PROGRESS, MEMBER_PROGRESS, PROGRESS_AFTER_LIES } from './member
 export {
   isClusterCheck,
   isMemberCheck,
-  namesMemberProgress,
-  namesProgressAfterLies,
+  hasMemberCheck,
+  checksProgressAfterLies,
 } from './members/checks.ts';
 export { commandsFor, lastEventOfCheck, sendCommands, unitUs } from './members/commands.ts';
-export { IDLE_PROGRESS, idleDeadlineUs, idleMembersCatchUp } from './members/idle.ts';
+export {
+  IDLE_PROGRESS,
+  idleDeadlineUs,
+  idlePatienceUs,
+  idleMembersCatchUp,
+} from './members/idle.ts';
 export { laggingMembers, referenceIn, unaskedIdleMonitor } from './members/idle.ts';
 export { fieldOf, hasLog } from './members/goal.ts';
 export { clusterDecides, decidesAfterLies } from './members/monitor.ts';
-export { everyMemberDecides, LOG_STAYS_BEHIND } from './members/monitor.ts';
+export { everyMemberDecides } from './members/monitor.ts';
 export { stallSoFar } from './members/monitor.ts';
 export { sendsOf } from './effects/cut-broadcast.ts';
 export type { ExtraFault } from './model.ts';

@@ -13,7 +13,10 @@ const QUEUE_SHARE = 0.25;
 /** The deadline is a virtual time, in microseconds. */
 export type Owed = { readonly deadlineUs: number } | { readonly excuse: Excuse };
 
-export interface Check extends Pick<Invariant, 'deadlineMs' | 'needsOnlyQuorum' | 'isAddition'> {
+export interface Check extends Pick<
+  Invariant,
+  'deadlineMs' | 'needsOnlyQuorum' | 'needsEveryLink'
+> {
   /** A `lasting-cut` does not excuse it while the links within some quorum are sound. */
   readonly ignoresLastingCuts?: boolean;
 }
@@ -58,8 +61,7 @@ function excuseOfCheck(world: World, check: Check, allowedUs: number): Excuse | 
   }
   return disturbanceIn(world, {
     harmlessUs: Math.min(waitedUs, allowedUs) / DELAYS_PER_DEADLINE,
-    // A check on request may be about every learner or client, and not only about one quorum.
-    needsOnlyQuorum: check.needsOnlyQuorum === true && check.isAddition !== true,
+    needsOnlyQuorum: check.needsOnlyQuorum === true && check.needsEveryLink !== true,
     ignoresLastingCuts: check.ignoresLastingCuts === true,
   });
 }

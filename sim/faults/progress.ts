@@ -1,6 +1,6 @@
 /** Bounded liveness for any protocol with a log and a leader, seen only through `observe()`. */
 import { epochText } from '../support/values/index.ts';
-import { omitsDecisions, runFact } from '../engine/index.ts';
+import { isUnnamed, longestTimeoutUs, omitsDecisions, runFact } from '../engine/index.ts';
 import type { Fact, FaultAction, Finding, Invariant, Monitor, RunFact } from '../engine/index.ts';
 import type { World } from '../engine/index.ts';
 import type { Fault, RequestFault } from './fault.ts';
@@ -92,6 +92,12 @@ function noProgress(world: World, forUs: number): Finding {
   };
 }
 
+/** A user's protocol has the check by default, and may have too long timeouts for it. */
+function mayNeedLonger(world: World, { eachUs }: Pace): boolean {
+  const isDefault = world.config.invariants.some(({ id }) => id === PROGRESS);
+  return isDefault && isUnnamed(world, PROGRESS) && 2 * longestTimeoutUs(world) > eachUs;
+}
+
 /** Needs the whole `World`, which is what the engine passes to a monitor. */
 class CoreProgress implements Monitor {
   judged = false;
@@ -125,6 +131,7 @@ class CoreProgress implements Monitor {
     if (world.lastFaultAt !== this.lastFaultAt) return null;
     if (world.faultsPending > 0 || !showsDecisions(world)) return null;
     if (!this.pace.isCoreKnown && excuseIn(world)?.kind === 'nodes-down') return null;
+    if (mayNeedLonger(world, this.pace)) return null;
     this.judged = true;
     return noProgress(world, probes * this.pace.eachUs);
   }

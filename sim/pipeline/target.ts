@@ -1,6 +1,6 @@
 /** The target of a search: a scenario with its rules and fault model. */
 import { isEventual, nodeName, type Invariant } from '../engine/index.ts';
-import { needsWholePhase } from '../faults/index.ts';
+import { isMemberCheck, needsWholePhase } from '../faults/index.ts';
 import { recorderOf } from '../history/index.ts';
 import { tallyRun, wantsViolation } from '../evidence/index.ts';
 import type { Subject } from '../load/run/index.ts';
@@ -24,10 +24,10 @@ import {
   SWARM_US,
 } from '../search/index.ts';
 import type { Portfolio, Probe, Scope, Search } from '../search/index.ts';
-import { demandsOf, listsProgress, memberCheckOf } from './verdict/listed.ts';
+import { demandsOf, listsProgress } from './verdict/listed.ts';
 import { begin } from './save/event-labels.ts';
 import { isLengthStated, outlivesSessions, probesReads, totalOutagesOf } from './find/deep-bugs.ts';
-import { trustsBorrowedLies } from './find/deep-bugs.ts';
+import { extraFaultsOf } from './find/deep-bugs.ts';
 import { drawnRunSeeds } from './find/run-seeds.ts';
 import { portfolioNamed } from './find/strategies.ts';
 import { tuned } from './find/tuning.ts';
@@ -80,7 +80,8 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
   // A class that shows terms or views has leaders, even if it has none at first and shows no log.
   const isClassWithElections =
     world.protocol.hasOpaqueState === true && world.protocol.epochName !== 'epoch';
-  const extra = scenario.extra_faults && !runsPrograms && { extraFaults: scenario.extra_faults };
+  const extraFaults = extraFaultsOf(subject);
+  const extra = extraFaults.length > 0 && { extraFaults };
   const about = {
     ...extra,
     ...(faults && { faults }),
@@ -114,7 +115,6 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
   const { checksProgress = listsProgress(subject, portfolio) } = scope;
   // An election takes most of a short run, and heartbeats make a long one costly.
   const isShaped = variesShape(subject) && !about.runsRaft;
-  const memberCheck = memberCheckOf(subject);
   const suited = {
     ...extra,
     checksProgress,
@@ -122,8 +122,8 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
     ...(about.mayServeStale &&
       !about.mayLie &&
       probesReads(subject, seed) && { probesReads: true }),
-    ...(memberCheck && { memberCheck }),
-    ...(trustsBorrowedLies(subject) && { trustsBorrowedLies: true }),
+    ...(world.invariants.some(({ id }) => isMemberCheck(id)) && { checksMembers: true }),
+    ...(expectsViolation({ subject, seed }) && { trustsBorrowedLies: true }),
     ...(!runsPrograms && !statesLength(subject, scope) && { adaptsLength: true }),
     ...demandsOf(subject),
     ...(faults && { faults }),

@@ -1,7 +1,7 @@
 /** Builds the story of a recorded run by repeating the run with a story observer. */
 import { catalogue as shipped, catalogueFor } from '../load/registry/index.ts';
 import { loadScenario, prepare, type Catalogue, type Prepared } from '../scenario/index.ts';
-import { followPrepared, readTrace, runScenario } from '../trace/index.ts';
+import { withChecksOf, followPrepared, readTrace, runScenario } from '../trace/index.ts';
 import type { RunObserver } from '../trace/index.ts';
 import { openStore } from './viewer/index.ts';
 import type { FullStory, Harm, StoryLine } from './story/index.ts';
@@ -28,7 +28,7 @@ export function replayStory(
   const { seed, scenario } = store.header;
   const loaded = loadScenario(scenario.text, { file: scenario.file, catalogue });
   if (!loaded.ok) return null;
-  const prepared = prepare(loaded.scenario, { seed, catalogue });
+  const prepared = withChecksOf(store.footer, prepare(loaded.scenario, { seed, catalogue }));
   const story = storyFor(prepared, undefined, isShrunk);
   const isOwnRun = violation === null && store.header.asPlayed !== true;
   const isSame = isOwnRun

@@ -61,9 +61,9 @@ export function liarsIn(scenario: Scenario): {
 export function hasRandomByzantineFaults(scenario: Scenario): boolean {
   const { faults, schedule, random_faults: random, network_assumptions: network } = scenario;
   if (random?.kinds.includes('liars') === true) return true;
+  if (network.byzantine !== true || network.random_lies === false) return false;
   // This check needs the lies to end, so it leaves them to the search.
-  if (network.byzantine !== true || scenario.invariants?.includes(PROGRESS_AFTER_LIES))
-    return false;
+  if (scenario.invariants?.includes(PROGRESS_AFTER_LIES)) return false;
   return namedByzantineNodes({ sections: scenario, faults, schedule }).length === 0;
 }
 

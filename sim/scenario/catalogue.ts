@@ -81,8 +81,8 @@ export interface MutantEntry extends Omit<Mutant, 'control'> {
 }
 
 /**
- * How the promises for some options and nodes differ from the entry's usual ones. `waived`,
- * `atRisk` and `onRequest` may also name checks of the clients' history.
+ * How the promises for some options and nodes differ from the entry's usual ones. `waived` and
+ * `atRisk` may also name checks of the clients' history.
  */
 export interface StatedPromises {
   /** The level that holds. Default: the entry's `consistency`. */
@@ -91,8 +91,8 @@ export interface StatedPromises {
   readonly waived?: readonly string[];
   /** The ids of `invariants` that may fail. They are still checked, so that runs show the harm. */
   readonly atRisk?: readonly string[];
-  /** The ids of `unpromised` invariants that hold. They are checked only on request. */
-  readonly onRequest?: readonly string[];
+  /** The ids of `unpromised` invariants that hold. They are checked by default. */
+  readonly kept?: readonly string[];
   /** The ids of `invariants` that have no subject with these options. That is then no gap. */
   readonly idle?: readonly string[];
   /** False if the cluster may stall after the faults have ended. Default: true. */
@@ -101,6 +101,18 @@ export interface StatedPromises {
   readonly untolerated?: readonly FaultName[];
   /** True if a quorum makes progress whatever the links of the other nodes lose. */
   readonly survivesLastingCut?: boolean;
+}
+
+/** A scenario that is still being checked. Its invalid sections are missing. */
+export type Wanted = Partial<Scenario>;
+
+export interface ObservedChecks {
+  /** The ids of `unpromised` invariants that count as those of `invariants`. */
+  readonly usual?: readonly string[];
+  /** The ids of further ones, which count as `kept`. */
+  readonly further: readonly string[];
+  /** The level for clients, unless the scenario requires another. */
+  readonly consistency?: 'linearizable';
 }
 
 /** Reductions and default bounds for the exhaustive search of a protocol. */
@@ -225,8 +237,10 @@ export interface ProtocolEntry {
   waives?(written: Readonly<Record<string, unknown>>): readonly string[];
   /** The ids of `invariants` that are only steps in the proof of the protocol's guarantees. */
   readonly internal?: readonly string[];
-  /** Further invariants that a scenario can request, to show known weaknesses. */
+  /** Further invariants. Those that are not `kept` show known weaknesses, and must be named. */
   readonly unpromised?: readonly Invariant[];
+  /** Of a user's class or protocol: the defaults that follow from what its nodes observe. */
+  observedChecks?(wanted: Wanted): ObservedChecks;
   /** What default clients and those of mutant searches do, if a register does not suit it. */
   readonly operations?: 'list-append' | 'map';
   /** The same for default clients, where it depends on the options. */

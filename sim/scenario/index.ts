@@ -54,7 +54,9 @@ export { hasPlannedFaults, randomFaultsEnd } from './prepare/timeline.ts';
 export { directorOf, drawnTimeline, faultModelOf, faultOf } from './prepare/timeline.ts';
 export {
   chosenIds,
-  replacesDefaults,
+  checksOnlyListed,
+  knowsPuts,
+  showingOnly,
   earlyWarningsOf,
   knownInvariants,
   requiredId,
@@ -139,3 +141,5 @@ export { faultSubjectOf } from './key-uses.ts';
 export { hasCommonClient } from './requirements.ts';
 export { scheduledFaults } from './prepare/prepare.ts';
 export { toleratedExtraFaults } from './promises.ts';
+export type { ObservedChecks, Wanted } from './catalogue.ts';
+export { knownFacts } from './prepare/facts.ts';

@@ -58,6 +58,7 @@ export const keyUses: Readonly<Record<ScenarioKey, readonly KindOfNodes[]>> = {
   'network_assumptions.fifo': NOT_MAELSTROM,
   'network_assumptions.partition_probability': NOT_MAELSTROM,
   'network_assumptions.byzantine': NOT_MAELSTROM,
+  'network_assumptions.random_lies': NOT_MAELSTROM,
   'network_assumptions.shared_messages': ['module'],
   'disk.sync_ms': ALL,
   'disk.synced_start': WITH_PHASES,

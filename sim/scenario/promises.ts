@@ -14,6 +14,8 @@ export interface Promises {
    * `dedupWindowMs` by their clocks, so in a longer run a late retry may break them.
    */
   readonly history: readonly string[];
+  /** Those of `invariants` that the entry lists under `unpromised`, because they may not hold. */
+  readonly further: readonly string[];
   /** The ids of the default checks that do not apply. They are checked only on request. */
   readonly waived: readonly string[];
   /** The ids of the invariants that can have nothing to check. */
@@ -62,11 +64,11 @@ export function promisesOf(
 ): Promises {
   const stated = statedBy(entry, written, facts, mutants);
   const { consistency: level = entry.consistency } = stated;
-  const { waived = [], atRisk = [], onRequest = [], idle = [] } = stated;
+  const { waived = [], atRisk = [], kept = [], idle = [] } = stated;
   const progress = (stated.progress ?? true) && !maySaturate(facts);
   const isKept = (id: string): boolean => !waived.includes(id) && !atRisk.includes(id);
   const usual = entry.invariants.filter(({ id }) => isKept(id));
-  const further = (entry.unpromised ?? []).filter(({ id }) => onRequest.includes(id));
+  const further = (entry.unpromised ?? []).filter(({ id }) => kept.includes(id));
   const holding = [...usual, ...further].filter((one) => progress || !isEventual(one));
   const isWeakened = WEAKEST_FIRST.indexOf(level) < WEAKEST_FIRST.indexOf(entry.consistency);
   // Without deduplication, a retry takes effect again.
@@ -74,11 +76,11 @@ export function promisesOf(
   const history = [
     ...IMPLIED[level].map((implied) => `history/${implied}`),
     ...(isWeakened ? [] : [EXACTLY_ONCE]),
-    ...onRequest.filter((id) => id.startsWith('history/')),
   ];
   return {
     invariants: holding.map(({ id }) => id),
     history: history.filter((id) => isConsistent && isKept(id) && (progress || id !== EVENTUAL)),
+    further: further.filter((one) => holding.includes(one)).map(({ id }) => id),
     waived,
     idle,
     consistency: isConsistent ? level : 'nothing',

@@ -1,31 +1,12 @@
-/** Selects the invariants to check: those that the scenario names, or the protocol's defaults. */
-import type { Invariant } from '../engine/index.ts';
-import { clientsAreServed } from '../faults/index.ts';
-import { CLUSTER_PROGRESS, coreMakesProgress, MEMBER_PROGRESS } from '../faults/index.ts';
-import { IDLE_PROGRESS, idleMembersCatchUp, PROGRESS_AFTER_LIES } from '../faults/index.ts';
-import type { Catalogue, ProtocolEntry } from './catalogue.ts';
-import { knownFacts, type ClusterSections } from './prepare/facts.ts';
+/** Selects the invariants to check: the defaults, with `invariants` and without `skip`. */
+import { isEventual, type Invariant } from '../engine/index.ts';
+import { clientsAreServed, coreMakesProgress, idleMembersCatchUp } from '../faults/index.ts';
+import type { Catalogue, ProtocolEntry, Wanted } from './catalogue.ts';
+import { knownFacts } from './prepare/facts.ts';
 import { EXACTLY_ONCE, promisesOf, type Promises } from './promises.ts';
-import type { Scenario } from './schema/scenario.ts';
-import { RULE_KINDS, type RuleKind } from './rules.ts';
+import { RULE_KINDS } from './rules.ts';
 import { inFull } from './schema/clients.ts';
-
-/** The sections that the selection depends on. Any of them may be missing or invalid. */
-export type Wanted = Partial<
-  Pick<Scenario, 'invariants' | 'skip' | 'consistency_requirement' | 'workload' | 'options'> &
-    Pick<Scenario, 'mutants' | 'expect' | 'default_clients' | 'programs' | RuleKind> &
-    ClusterSections
->;
-
-/** A list of only these adds to the defaults: a test that asks for them still wants the rest. */
-const ADDITIONS: readonly string[] = [
-  MEMBER_PROGRESS,
-  CLUSTER_PROGRESS,
-  PROGRESS_AFTER_LIES,
-  IDLE_PROGRESS,
-  clientsAreServed.id,
-  'consensus/voting',
-];
+import { setting, type Edit } from './write/edit.ts';
 
 /** All invariants that are available for this protocol. */
 export function knownInvariants(entry: ProtocolEntry, catalogue: Catalogue): readonly Invariant[] {
@@ -52,59 +33,77 @@ export function hasCommonClient(entry: ProtocolEntry): boolean {
   return commonClients.get(entry) === true;
 }
 
-/** False without a list of `invariants`, and for one that only adds. */
-export function replacesDefaults({ invariants: named }: Wanted, entry: ProtocolEntry): boolean {
-  const isDefault = (id: string): boolean => entry.invariants.some((one) => one.id === id);
-  const adds = (id: string): boolean =>
-    ADDITIONS.includes(id) || !!entry.unpromised?.some((one) => one.id === id && one.isAddition);
-  if (named === undefined) return false;
-  return named.length === 0 || named.some((id) => !adds(id) || isDefault(id));
+/**
+ * Whether the list `invariants` is all that is checked. It is if it says which violation the
+ * scenario expects. With `slow_nodes`, a shrink has listed the checks that do not depend on time.
+ */
+export function checksOnlyListed(wanted: Wanted): boolean {
+  const { invariants: listed, expect } = wanted;
+  if (listed === undefined) return false;
+  if (wanted.slow_nodes === true) return true;
+  // The violation of such a run is its warning, which any monitor may give.
+  if (expect === 'violates') return wanted.stop_at_warning === undefined;
+  return typeof expect === 'object' && listed.some((id) => expect[id] === 'violates');
 }
 
-/**
- * Returns the ids to check. The default is every invariant that the protocol guarantees with these
- * options, plus the required consistency level, or else the level that the protocol guarantees.
- */
+/** The edits for a scenario that shows a violation of `invariant`, and checks only `others` too. */
+export function showingOnly(invariant: string, others: readonly string[] = []): Edit[] {
+  const invariants = [...new Set([invariant, ...others])];
+  return setting({ invariants, expect: { [invariant]: 'violates' } });
+}
+
+/** The ids of the invariants to check. */
 export function chosenIds(
   wanted: Wanted,
   entry: ProtocolEntry,
   catalogue: Catalogue,
 ): readonly string[] {
-  const { invariants: named = [], options = {} } = wanted;
-  const invariants = replacesDefaults(wanted, entry) ? wanted.invariants : undefined;
-  const promises = promisesOf(entry, options, knownFacts(wanted), wanted.mutants);
-  const expected = expectedIds(wanted);
-  const showsHarm = expected.length + (wanted.mutants?.length ?? 0) > 0;
-  const promised = entry.invariants
-    .filter(({ id, isEarlyWarning }) => !(isEarlyWarning && showsHarm) || expected.includes(id))
-    .map(({ id }) => id)
-    .filter((id) => !promises.waived.includes(id));
-  const rules = promised.filter((id) => isNodeRule(wanted, id));
-  const own = invariants === undefined ? [...promised, ...named] : [...invariants, ...rules];
-  const required = requiredId(wanted, entry);
-  const guaranteed = invariants === undefined ? guaranteedIds(wanted, entry, promises) : [];
-  const levels = required === null ? guaranteed : [required];
-  const history = hasClients(wanted) ? levels : [];
-  const mayCount = !promises.waived.includes(EXACTLY_ONCE) || expected.includes(EXACTLY_ONCE);
-  const counted =
-    invariants === undefined && mayCount && countsEffects(wanted) ? [EXACTLY_ONCE] : [];
-  const known = knownInvariants(entry, catalogue).map(({ id }) => id);
+  const { invariants: named = [] } = wanted;
+  const defaults = defaultIds(wanted, entry, catalogue);
+  const kept = checksOnlyListed(wanted)
+    ? defaults.filter((id) => isNodeRule(wanted, id))
+    : defaults;
+  const required = hasClients(wanted) ? (requiredId(wanted, entry) ?? []) : [];
   const withNumbered = (id: string): string[] => [
     id,
     ...entry.invariants.filter(({ sharedId }) => sharedId === id).map((one) => one.id),
   ];
-  const added = [...history, ...counted].filter((id) => known.includes(id));
+  const known = knownInvariants(entry, catalogue);
+  const levels = [required].flat().filter((id) => known.some((one) => one.id === id));
   const skipped = wanted.skip?.flatMap(withNumbered) ?? [];
-  const all = new Set([...own.flatMap(withNumbered), ...added]);
+  const all = new Set([...[...kept, ...named].flatMap(withNumbered), ...levels]);
   return [...all].filter((id) => !skipped.includes(id));
 }
 
-/** The ids that would be checked without the list `invariants`, and that it switches off. */
-export function unlistedIds(wanted: Wanted, entry: ProtocolEntry, catalogue: Catalogue): string[] {
-  const { invariants: named, ...others } = wanted;
-  if (named === undefined) return [];
-  const chosen = chosenIds(wanted, entry, catalogue);
-  return chosenIds(others, entry, catalogue).filter((id) => !chosen.includes(id));
+/** All that the protocol guarantees with these options, or that a user's nodes show enough for. */
+function defaultIds(wanted: Wanted, entry: ProtocolEntry, catalogue: Catalogue): string[] {
+  const { options = {}, mutants = [], expect } = wanted;
+  const promises = promisesOf(entry, options, knownFacts(wanted), mutants);
+  const expected = expectedIds(wanted);
+  const showsHarm = expected.length + mutants.length > 0;
+  const known = knownInvariants(entry, catalogue);
+  const { usual: observed = [], further = [], consistency } = entry.observedChecks?.(wanted) ?? {};
+  const usual = [...entry.invariants, ...known.filter(({ id }) => observed.includes(id))]
+    .filter(({ id, isEarlyWarning }) => !(isEarlyWarning && showsHarm) || expected.includes(id))
+    .map(({ id }) => id)
+    .filter((id) => !promises.waived.includes(id));
+  // Further checks must not pre-empt the violation that the scenario sets out to show.
+  const showsViolation = typeof expect === 'object' && Object.values(expect).includes('violates');
+  const isWanted = (id: string): boolean => {
+    const check = known.find((one) => one.id === id);
+    if (check === undefined || (showsViolation && !expected.includes(id))) return false;
+    return expect !== 'standstill' || !isEventual(check);
+  };
+  const hasLevel = hasClients(wanted) && wanted.consistency_requirement === undefined;
+  const levels = hasLevel ? guaranteedIds(wanted, entry, promises) : [];
+  const observedLevel = hasLevel && consistency !== undefined ? [`history/${consistency}`] : [];
+  const mayCount = !promises.waived.includes(EXACTLY_ONCE) || expected.includes(EXACTLY_ONCE);
+  const counted = mayCount && countsEffects(wanted) ? [EXACTLY_ONCE] : [];
+  return [
+    ...usual,
+    ...[...promises.further, ...further, ...observedLevel].filter(isWanted),
+    ...[...levels, ...counted].filter((id) => known.some((one) => one.id === id)),
+  ];
 }
 
 /** The checks of the clients' history for a scenario that requires no level. */
@@ -124,7 +123,7 @@ function expectedIds({ expect }: Wanted): string[] {
   return typeof expect === 'object' ? Object.keys(expect) : [];
 }
 
-/** A list of `invariants` chooses among those of the protocol, and keeps the scenario's rules. */
+/** A scenario's own rules are always checked. */
 function isNodeRule(wanted: Wanted, id: string): boolean {
   if (wanted.programs !== undefined) return false;
   return RULE_KINDS.some((kind) => wanted[kind] !== undefined && id.startsWith(`${kind}/`));
@@ -145,6 +144,11 @@ export function requiredId(wanted: Wanted, entry?: Pick<ProtocolEntry, 'decides'
 
 function hasClients({ workload }: Wanted): boolean {
   return workload !== undefined && workload.clients > 0;
+}
+
+/** Code with another workload need not know `put`. */
+export function knowsPuts({ workload }: Wanted): boolean {
+  return !workload || ['map', 'register'].includes(inFull(workload.operations).kind);
 }
 
 /** Whether the effects of the operations can be counted in what clients read. */

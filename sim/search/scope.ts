@@ -55,20 +55,16 @@ export interface Scope {
   readonly probesReads?: boolean;
   /** Whether a fault-free phase also checks `liveness/core-makes-progress`. Default: true. */
   readonly checksProgress?: boolean;
+  /** Some runs of a class end with the commands of `liveness/every-member-decides` or the like. */
+  readonly checksMembers?: boolean;
   /**
-   * Some runs of a class end with `liveness/every-member-decides`. This says what a stall does;
-   * `fails-on-logs` fails only for a log that stays behind. Default: no such check.
+   * Some checks of progress go on with further requests. With `all`, they also make the demands
+   * that only Schism's own protocols promise to meet. Default: no further requests.
    */
-  readonly memberCheck?: 'warns' | 'fails-on-logs' | 'fails';
-  /**
-   * Some checks of progress go on with further requests. This says what a violation then does.
-   * With `fail`, checks also make the other demands that only Schism's own protocols promise to
-   * meet. Default: no further requests.
-   */
-  readonly furtherDemands?: 'warn' | 'fail';
+  readonly furtherDemands?: 'requests' | 'all';
   /** No code or rule of a user runs, so the run may have any condition that ours tolerates. */
   readonly isBuiltIn?: boolean;
-  /** A violation after a lie from another run fails the test. Default: it only warns. */
+  /** A violation after a lie from another run counts, even if the class may sign by itself. */
   readonly trustsBorrowedLies?: boolean;
   /** Some checks compare idle members with their leader, although the test has not asked. */
   readonly warnsOfIdleLag?: boolean;
@@ -115,5 +111,5 @@ export const faultless: Scope = Object.freeze({
 
 /** Whether only a built-in protocol that promises progress runs, with its own checks. */
 export function hasOnlyOurCode({ furtherDemands }: Scope): boolean {
-  return furtherDemands === 'fail';
+  return furtherDemands === 'all';
 }

@@ -64,3 +64,4 @@ export { milliseconds, pathText, dropReasonText, fieldText, valueText } from './
 export { briefLog } from './brief-log.ts';
 export { messagePackParts } from './file/plain.ts';
 export { nothingToCheck, vacuousIn } from './vacuous.ts';
+export { checksMissingIn, withChecksOf } from './run-scenario.ts';

@@ -1,5 +1,5 @@
 /** An observer that records a run: every event, what it sent, and how states changed. */
-import { alongWords, assert, contentHash, EventKind } from '../engine/index.ts';
+import { vacuousBy, alongWords, assert, contentHash, EventKind } from '../engine/index.ts';
 import { contentWords, eventStem, UnderSearch } from '../engine/index.ts';
 import { kindNames, type Completion, type EndReason } from '../engine/index.ts';
 import type { EventRecord, FaultAction, LogEvent, Note, Observer } from '../engine/index.ts';
@@ -341,9 +341,10 @@ function noParts(): Pick<RecordedEvent, 'fault' | 'sends' | 'logs' | 'outcomes' 
 }
 
 /** The verdict on each invariant at the end of a run. */
-export function verdictsOf({ config, violation, unjudged }: World): Verdict[] {
+export function verdictsOf({ config, violation, unjudged, watchers }: World): Verdict[] {
+  const untested = [...unjudged, ...watchers.flatMap(vacuousBy)];
   const listed = config.invariants.filter(
-    ({ id, isOnDemand }) => !isOnDemand || !unjudged.includes(id),
+    ({ id, isOnDemand }) => !isOnDemand || !untested.includes(id),
   );
   const verdicts: Verdict[] = listed.map(({ id }) => ({
     id,

@@ -3,12 +3,12 @@ import { EndlessError, FINAL_CHECK, run, runPrefix, timed, World } from '../engi
 import { runWithPauses, SLICE_WORK, type Limits } from '../engine/index.ts';
 import type { EndReason, EventRecord, FaultAction, LogEvent, Observer } from '../engine/index.ts';
 import type { Completion, PendingEvent, PrefixFailure, SendRecord } from '../engine/index.ts';
-import type { Strategy, Violation, WorldView } from '../engine/index.ts';
+import type { Invariant, Strategy, Violation, WorldView } from '../engine/index.ts';
 import type { Prepared } from '../scenario/index.ts';
 import { Digest } from './digest.ts';
 import { ReplayStrategy } from './draws.ts';
 import { followAsPlayed, stepsOf, type Followed } from './follow.ts';
-import type { StoryData, Trace, Verdict } from './format.ts';
+import type { StoryData, Trace, TraceFooter, Verdict } from './format.ts';
 import { beginLike } from './inputs.ts';
 import { indexLinks } from './links.ts';
 import { Recorder, verdictsOf, type About, type Extent } from './recorder.ts';
@@ -110,7 +110,7 @@ export function replayPrepared(
 ): ReplayReport {
   const makeWorld: MakeWorld = (strategy, observer) => {
     const world = new World(
-      recorded(trace, prepared),
+      recorded(trace, withChecksOf(trace.footer, prepared)),
       strategy,
       everyone([observer, ...observers]),
     );
@@ -150,6 +150,33 @@ export function followPrepared(
   const isOver = world.violation === null;
   endLike(trace, world);
   return { world, followed, hash: digest.value, atEnd: isOver && world.violation !== null };
+}
+
+type Stated = Pick<TraceFooter, 'verdicts'> | null | undefined;
+
+/**
+ * The ids of today's checks that the run of a trace did not have. Its footer has a verdict on each
+ * that it had, except for those on demand that it has not tested.
+ */
+export function checksMissingIn(footer: Stated, { world, entry }: Prepared): string[] {
+  const mayBeUnstated = ({ id, isOnDemand, isEarlyWarning }: Invariant): boolean =>
+    isOnDemand === true &&
+    (isEarlyWarning === true || entry.invariants.some((one) => one.id === id));
+  const missing = world.invariants.filter(
+    (one) => !mayBeUnstated(one) && footer?.verdicts.every(({ id }) => id !== one.id),
+  );
+  return missing.map(({ id }) => id);
+}
+
+/** A check that came after the trace must not end its run. */
+export function withChecksOf(footer: Stated, prepared: Prepared): Prepared {
+  const missing = checksMissingIn(footer, prepared);
+  const { invariants, skipped = [] } = prepared.world;
+  const kept = invariants.filter(({ id }) => !missing.includes(id));
+  return {
+    ...prepared,
+    world: { ...prepared.world, invariants: kept, skipped: [...skipped, ...missing] },
+  };
 }
 
 /**

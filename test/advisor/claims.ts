@@ -56,7 +56,7 @@ export function restartedSend(name: string): Claim {
 export function breaks(id: string): Claim {
   return ({ advice, trial }) => {
     const { operations } = defaultSetup(advice);
-    const more = { invariants: [id], workload: { clients: 5, operations } };
+    const more = { invariants: [id], skip: undefined, workload: { clients: 5, operations } };
     expect(runTrial(advice, trial, { more }).measured.violation).toContain(id);
   };
 }

@@ -19,7 +19,8 @@ workload: { clients: 1 }
 duration: 2s
 mutants: [promotion-without-view-service]
 faults: [{ at: 400ms, partition: [[n1, n2], [n3, n4], [n5, n6]], for: 1s }]
-invariants: [replication/one-primary-an-epoch]`);
+invariants: [replication/one-primary-an-epoch]
+expect: violates`);
   const { answer, evidence } = ask('fencing', split);
   expect(answer).toBe('no');
   expect(evidence[0]?.text).toMatch(
@@ -57,7 +58,7 @@ schedule: [request n3 post text=hello]`);
   const { answer, evidence } = ask('clocks', flood);
   expect(answer).toBe('yes');
   expect(evidence.map(({ text }) => text).slice(-2)).toEqual([
-    expect.stringMatching(/: the only invariant held$/),
+    expect.stringMatching(/: all \d invariants held$/),
     'ignored because also violated with exact clocks: broadcast/frugal',
   ]);
   expect(changes(ask('cause', flood))).toContain('set options.spread to direct, not flood');
@@ -94,7 +95,8 @@ protocol: quorum-register
 cluster_config: { nodes: 3 }
 options: { settle_ms: 3600000 }
 duration: 1s
-invariants: [quorum-register/liveness]`);
+invariants: [quorum-register/liveness]
+expect: violates`);
   // The variants fall back on the protocol's invariants. The original run exercises none.
   const clocks = ask('clocks', late);
   expect(clocks.answer).toBe('yes');

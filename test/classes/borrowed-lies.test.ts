@@ -7,7 +7,7 @@ const { search } = classProject();
 
 /** Each node approves one value for a slot, with a seal of its own. Three seals decide. */
 const sealing = (seal: string) => `
-  import { createHmac } from 'node:crypto';
+  import { createHash, createHmac } from 'node:crypto';
   const sealOf = (node, slot, value) => ${seal};
   export default (host) => {
     const [approved, seals, decisions] = [{}, {}, {}];
@@ -44,6 +44,7 @@ const BY_HMAC = sealing(`createHmac('sha256', node).update(slot + value).digest(
 const BY_HAND = sealing(
   `'s' + [...(node + slot + value)].reduce((sum, c) => (sum * 131 + c.charCodeAt(0)) % 1e12, 7)`,
 );
+const BY_DIGEST = sealing(`createHash('sha256').update(value).digest('hex')`);
 const LYING = {
   cluster_config: { nodes: 4 },
   network_assumptions: { byzantine: ['n1'] },
@@ -58,19 +59,44 @@ slow('a class that uses a key of node:crypto gets no such lie', async () => {
   expect(text.replaceAll(/\s+/g, ' ')).toContain('none was borrowed');
 });
 
-slow('with cryptography in plain JavaScript, a lenient test only warns', async () => {
-  const { code, text } = await search(BY_HAND, LYING, FLAGS);
+slow.each([false, true])(
+  'with its own cryptography it is inconclusive, strict: %s',
+  async (strict) => {
+    const { code, text } = await search(BY_HAND, { ...LYING, strict }, FLAGS);
+    expect(code, text).toBe(3);
+    expect(text).toContain('after a lie with a message from another run');
+    expect(text).toContain('export `signsOnlyWithHost`');
+  },
+);
+
+slow('a class that says that it has other signatures gets no such lie', async () => {
+  const { code, text } = await search(
+    `${BY_HAND} export const signsOnlyWithHost = false;`,
+    LYING,
+    FLAGS,
+  );
   expect(code, text).toBe(0);
-  expect(text).toContain('after a lie with a message from another run');
 });
 
-slow('a strict test fails, and its report says that the lie was borrowed', async () => {
-  const { code, text } = await search(BY_HAND, { ...LYING, strict: true }, FLAGS);
+slow.each([
+  ['says so', `${BY_HAND} export const signsOnlyWithHost = true;`],
+  ['sends no other token', sealing("'ok'")],
+  ['sends digests of what its messages hold', BY_DIGEST],
+])('a class that signs only with the host, and %s, fails', async (_, source) => {
+  const { code, text } = await search(source, LYING, FLAGS.with(0, '-n400'));
   expect(code, text).toBe(1);
   expect(text).toContain('a lie has a message from another run');
 });
 
-slow('a lenient test that expects the violation still finds it', async () => {
+slow('a digest of a secret may be a MAC, so it accuses no class', async () => {
+  const source = sealing(
+    `createHash('sha256').update('secret of ' + node + slot + value).digest('hex')`,
+  );
+  const { code, text } = await search(source, LYING, FLAGS);
+  expect(code, text).toBe(3);
+});
+
+slow('a test that expects the violation still finds it', async () => {
   const { code, text } = await search(BY_HAND, { ...LYING, expect: 'violates' }, FLAGS);
   expect(code, text).toBe(0);
   expect(text).toContain('a lie has a message from another run');

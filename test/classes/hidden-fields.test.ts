@@ -72,6 +72,8 @@ slow.each([
     const role = host.id === 'n1' ? 'leader' : 'follower';
     setTimeout(() => log.push(${entry}), 100);`;
   const observe = 'observe: () => ({ role, term: 1, commitIndex: log.length, log })';
-  const { code, text } = await run(moduleWith(body, observe));
+  const { code, text } = await run(moduleWith(body, observe), {
+    skip: ['raft/commit-on-majority'],
+  });
   expect(code, text).toBe(expected);
 });

@@ -105,10 +105,11 @@ slow('a hole at all nodes fails if they observe only the decisions before it', a
 
 slow.each([
   ['{ decisions }', 1],
-  ['{ decisions, quorum: 3 }', 0],
+  ['{ decisions, quorum: 3 }', 3],
 ])(
   'a class that needs more than a majority, and observes %s, exits with %i',
   async (seen, exit) => {
+    // Without requests, only the check decides anything, so a pass is inconclusive.
     const fields = { ...NAMED, bounds: { crashes: 1, requests: 0 } };
     const source = sequencer.replace('{ decisions }', seen);
     const { code, text } = await search(source, fields, FLAGS.with(0, '-n200'));
@@ -139,33 +140,52 @@ slow.each([
   expect((await cli(['replay', trace])).out).toContain(message);
 });
 
-const LONG_TIMEOUT = 'setTimeout(() => view++, 600_000)';
 const EACH_MINUTE = 'setInterval(() => {}, 60_000);';
+const TICKING = `let view = 5; let ticks = 0;
+  setInterval(() => timer !== undefined && ++ticks === 100 && resume(), 500);`;
 
 slow.each([
-  ['one long timeout', false, `let view = 1; ${EACH_MINUTE}`, LONG_TIMEOUT],
-  ['ticks in a late view', false, 'let view = 5; setInterval(() => {}, 500);', 'null'],
-  ['no timeout', true, 'let view = 5;', 'null'],
+  ['one long timeout', false, `let view = 1; ${EACH_MINUTE}`, 'setTimeout(resume, 600_000)'],
+  ['a backoff after view 8', false, 'let view = 9;', 'setTimeout(resume, 2 ** view * 100)'],
+  ['ticks in a late view', false, TICKING, 'true'],
+  ['a long timeout that does not help', true, 'let view = 9;', 'setTimeout(() => {}, 600_000)'],
+  ['no timeout', true, 'let view = 9;', 'null'],
   ['only an unrelated interval', true, `let view = 1; ${EACH_MINUTE}`, 'null'],
   ['one view after another', true, 'let view = 5;', 'setInterval(() => view++, 2000)'],
 ])(
   'after earlier views, a cluster that waits with %s stalls: %s',
   async (_, stalls, start, wait) => {
-    const submit = `submit({ key }) { if (key === 'progress') timer ??= ${wait}; }`;
+    const waiting = `let timer; let isWaiting = true; const commands = [];
+      function resume() { isWaiting = false; decisions.push(...commands); }`;
+    const submit = `submit(command) {
+      if (command.key !== 'progress') return;
+      timer ??= ${wait};
+      (isWaiting ? commands : decisions).push(command);
+    }`;
     const members = `${submit}, observe: () => ({ decisions, view })`;
-    const source = moduleWith(`${start} let timer;`, members);
-    const { text } = await search(source, { ...OF_FOUR, cluster_config: { nodes: 1 } }, FLAGS);
-    expect(text).toContain(CLUSTER);
+    const source = moduleWith(`${start} ${waiting}`, members);
+    const { code, text } = await search(
+      source,
+      { ...OF_FOUR, cluster_config: { nodes: 1 } },
+      FLAGS,
+    );
+    expect(code, text).toBe(stalls ? 1 : 0);
     expect(text.includes(`✗ ${CLUSTER}`), text).toBe(stalls);
   },
 );
 
-slow('unasked, a stall warns with its story, and is a gap', async () => {
-  const options = { flaw: 'forgets-n3' };
-  const { code, text } = await search(sequencer, { options }, FLAGS);
-  expect(code, text).toBe(0);
+slow('by default, a cluster that decides nothing new fails', async () => {
+  const { code, text } = await search(sequencer, { options: { most: 3 } }, FLAGS);
+  expect(code, text).toBe(1);
+  expect(text).toContain(`✗ ${ID}: no running node`);
+});
+
+slow('by default, a member that stays behind is inconclusive, with its story', async () => {
+  const fields = { options: { flaw: 'forgets-n3' } };
+  const { code, text } = await search(sequencer, fields, FLAGS);
+  expect(code, text).toBe(3);
   expect(text).toMatch(/example: n1 decides a new command, but n3 does not[^]*story: /);
-  expect((await search(sequencer, { options, strict: true }, FLAGS)).code).toBe(3);
+  expect(unfolded(text)).toContain(`write \`invariants: [${ID}]\``);
 });
 
 slow('naming only this check keeps the default invariants', async () => {
@@ -194,7 +214,8 @@ slow.each([
   const submit = `submit(command) {
     if (command.key === 'progress' && command.value < 3) decisions.push(${value});
   }`;
-  const { text } = await search(moduleWith('', submit), ALONE, FLAGS);
+  // The fourth run would make further requests.
+  const { text } = await search(moduleWith('', submit), ALONE, FLAGS.with(0, '-n3'));
   expect(text.includes(`✗ ${ID}`), text).toBe(stalls);
 });
 
@@ -204,10 +225,11 @@ slow('a node outside the electorates need not have the decisions', async () => {
   expect(code, text).toBe(0);
 });
 
-slow('a check that is skipped for a possible backoff counts as open', async () => {
-  const members = 'submit: () => void decisions.push(1), observe: () => ({ decisions, view })';
-  const late = moduleWith('let view = 0; setTimeout(() => (view = 9), 11_000);', members);
-  expect(unfolded((await search(late, ALONE, FLAGS)).text)).toContain(`${ID} stayed open in`);
+slow.each([1, 10])('a check that cannot wait for a timer of %i hours is open', async (hours) => {
+  const waiting = moduleWith('', `submit: () => void setTimeout(() => {}, ${hours} * 3_600_000)`);
+  const { code, text } = await search(waiting, ALONE, FLAGS);
+  expect(code, text).toBe(3);
+  expect(unfolded(text)).toContain(`${ID} stayed open in`);
 });
 
 /** Only a command of the check makes the nodes disagree. */
@@ -218,13 +240,13 @@ const disagreesInCheck = sequencer
     "...values.map((one) => one.replace('progress at n1', 'something else')))",
   );
 
-slow('a named check finds a violation of safety that only its commands show', async () => {
+slow('the check finds a violation of safety that only its commands show', async () => {
   const { code, text, trace } = await search(disagreesInCheck, NAMED, ['-n24']);
   expect(text).toContain('✗ consensus/agreement');
   expect(unfolded(text)).toMatch(/decisions\[0\]=[^=]*\(position 1\)/);
   expect(code).toBe(1);
   expect((await cli(['replay', trace])).out).toContain('different values at position 1');
-  expect((await search(disagreesInCheck, {}, FLAGS)).code).toBe(0);
+  expect((await search(disagreesInCheck, { skip: [ID] }, FLAGS)).code).toBe(0);
 });
 
 slow.each([

@@ -1,8 +1,7 @@
 /** `consensus/same-data` fails replicas that make different data of the same entries. */
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect } from 'vitest';
 import { slow } from '../helpers/slow.ts';
+import { exampleIn } from './example-raft.ts';
 import { classProject } from './project.ts';
 
 const { folder, run, search } = classProject();
@@ -10,18 +9,7 @@ const { folder, run, search } = classProject();
 const NAMED = { invariants: ['consensus/same-data'] };
 const SEARCH = ['-n40', '--shrink-attempts', '1'];
 
-let copies = 0;
-
-/** The Raft of `init --class`, with one edit. */
-function exampleWith(find: string, replace: string): string {
-  const [raft, node] = ['raft', 'node'].map((name) =>
-    readFileSync(`test/examples/consensus/${name}.ts`, 'utf8'),
-  ) as [string, string];
-  expect(raft).toContain(find);
-  writeFileSync(join(folder, `raft${++copies}.ts`), raft.replace(find, replace));
-  writeFileSync(join(folder, `glue${copies}.ts`), node.replace('raft.ts', `raft${copies}.ts`));
-  return `export { default } from './glue${copies}.ts';`;
-}
+const exampleWith = (find: string, replace: string) => exampleIn(folder, [find, replace]);
 
 const LOADS = 'this.snapshot = saved?.snapshot ?? empty;';
 const INSTALLS = 'this.snapshot = snapshot;';
@@ -29,13 +17,16 @@ const INSTALLS = 'this.snapshot = snapshot;';
 slow.each([
   ['a restart', LOADS, 'this.snapshot = { ...(saved?.snapshot ?? empty), data: {} };'],
   ['an installed snapshot', INSTALLS, 'this.snapshot = { ...snapshot, data: this.data };'],
-])('a Raft that loses its data in %s fails only if it is asked', async (_, find, replace) => {
-  const source = exampleWith(find, replace);
-  const { code, text } = await search(source, NAMED, SEARCH);
-  expect(code, text).toBe(1);
-  expect(text).toMatch(/✗ consensus\/same-data: .* first at appliedData\.\w+/);
-  expect((await search(source, {}, SEARCH)).code).toBe(0);
-});
+])(
+  'a Raft that loses its data in %s fails, unless it skips the check',
+  async (_, find, replace) => {
+    const source = exampleWith(find, replace);
+    const { code, text } = await search(source, {}, SEARCH);
+    expect(code, text).toBe(1);
+    expect(text).toMatch(/✗ consensus\/same-data: .* first at appliedData\.\w+/);
+    expect((await search(source, { skip: NAMED.invariants }, SEARCH)).code).toBe(0);
+  },
+);
 
 slow('the right Raft passes, and keeps its default invariants', async () => {
   const source = exampleWith(LOADS, LOADS);

@@ -13,7 +13,6 @@ export const sequencer = `
     if (host.id === 'n1' && flaw !== 'sends-once') setInterval(() => tell(0), 1000);
     return {
       submit({ key, value }) {
-        if (flaw === 'throws' && key === 'progress') throw new TypeError('unknown key');
         if (host.id !== 'n1' || flaw === 'idle' || decisions.length >= most) return;
         decisions.push(value);
         save();
@@ -27,3 +26,9 @@ export const sequencer = `
       observe: () => ({ decisions }),
     };
   };`;
+
+/** It puts off the commands of a check for longer than any check waits. */
+export const waitingForHours = sequencer.replace(
+  'submit({ key, value }) {',
+  "$& if (key === 'progress') return void setTimeout(() => {}, 36_000_000);",
+);

@@ -68,7 +68,7 @@ slow(
     writeFileSync(join(folder, 'raft.ts'), raft.replace(installs, refuses + installs));
     writeFileSync(join(folder, 'glue.ts'), node);
     const source = "export { default, searchRequests } from './glue.ts';";
-    const fields = { invariants: ['liveness/every-member-decides'] };
+    const fields = { skip: ['liveness/idle-members-catch-up'] };
     const { code, text, trace } = await search(source, fields, ['-n400', '--seed', '1']);
     expect(code, text).toBe(1);
     expect(text).toMatch(/becomes leader of term \d/);

@@ -42,7 +42,7 @@ slow.each([
 ])('a lone Raft that commits after `%s`, with a crash at %i ms', async (store, ms, code) => {
   const outcome = await run(loneRaft(store), crashAt(ms));
   expect(outcome).toMatchObject({ code });
-  expect(outcome.text.includes('warning:')).toBe(code === 1);
+  expect(outcome.text).not.toContain('warning:');
 });
 
 slow('a state is judged if the run ends during its write', async () => {

@@ -92,10 +92,10 @@ test('a corrupt message is no damaged disk', () => {
   expect(after({ kind: 'corrupt', nodes: ['n1'] })).toBe(true);
 });
 
-slow('a property that asks for the unnamed check is told to name it', () => {
+slow('a property can ask for the check without naming it', () => {
   const { invariants: _, ...unnamed } = paxos([]);
-  const [value] = fc.sample(schedules(subject(unnamed), { strict: true }), { seed: 1, numRuns: 1 });
-  expect(() => value?.holds('consensus/voting')).toThrow('add it to invariants');
+  const [value] = fc.sample(schedules(subject(unnamed)), { seed: 1, numRuns: 1 });
+  expect(value?.holds('consensus/voting')).toBe(true);
 });
 
 slow('a new value needs the promises of a quorum', async () => {
@@ -140,20 +140,22 @@ slow.each([
   ['a skipped check', nodesThat(PROMISES), { ...RESTART, skip: NAMED.invariants }, false],
   ['a promise that was not sent', nodesThat('shown.promised = 1;'), RESTART, false],
   ['a wiped disk', nodesThat(PROMISES), { faults: [{ at: '1s', wipe: 'n2', for: '9ms' }] }, false],
-  [
-    'another shape',
-    nodesThat(PROMISES, 'decisions: [1], promised: 0, accepted: true'),
-    RESTART,
-    false,
-  ],
-])('unasked, %s fails no test', async (_name, source, fields, warns) => {
+])('by default, %s is judged', async (_name, source, fields, fails) => {
   const { code, text } = await run(source, fields);
-  expect(unfolded(text).includes('broke a rule of consensus/voting')).toBe(warns);
-  expect(code).toBe(0);
+  expect(text.includes('✗ consensus/voting'), text).toBe(fails);
+  expect(code).toBe(fails ? 1 : 0);
 });
 
-slow('the warning hides no violation', async () => {
-  const { code, text } = await run(nodesThat('shown.decisions[1] = host.id;'));
+slow('by default, fields of another shape turn the check off, with a warning', async () => {
+  const source = nodesThat(PROMISES, 'decisions: [1], promised: 0, accepted: true');
+  const { code, text } = await run(source, RESTART);
+  expect(code, text).toBe(0);
+  expect(unfolded(text)).toContain('consensus/voting is off');
+});
+
+slow('a test that skips the check still has agreement', async () => {
+  const source = nodesThat('shown.decisions[1] = host.id;');
+  const { code, text } = await run(source, { skip: NAMED.invariants });
   expect(text).toContain('✗ consensus/agreement');
   expect(code).toBe(1);
 });
@@ -263,5 +265,5 @@ slow("a user's protocol that stores no vote fails", async () => {
   const named = 'invariants: [consensus/voting]';
   expect(await ran('right', right, named)).toMatch(/✓.*consensus\/voting/);
   expect(await ran('named', wrong, named)).toContain('✗ consensus/voting');
-  expect(await ran('unasked', wrong, '')).toContain('broke a rule of consensus/voting');
+  expect(await ran('unasked', wrong, '')).toContain('✗ consensus/voting');
 });

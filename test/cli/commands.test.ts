@@ -184,7 +184,7 @@ test('init sets up the plugin for Vitest, or says how', async () => {
   writeFileSync(config, 'export default {};');
   const { out } = await cli(['init', path('plugin/inner'), '--class']);
   expect(out).toContain('plugins: [schism()]');
-  expect(readdirSync(path('plugin/inner'))).toEqual(['consensus', 'election']);
+  expect(readdirSync(path('plugin/inner'))).toEqual(['.github', 'consensus', 'election']);
 });
 
 test('init --no-ci writes no workflow', async () => {

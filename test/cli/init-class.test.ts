@@ -1,5 +1,5 @@
 /** `init --class` writes two examples. */
-import { readdirSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
@@ -16,6 +16,14 @@ slow.each([
   const files = [`${name}.ts`, `${name}.test.ts`, `${name}.yaml`, 'node.ts', 'tsconfig.json'];
   expect(readdirSync(join(project, folder))).toEqual(expect.arrayContaining(files));
   expect(manifest.files).toContain(`test/examples/${folder}`);
+});
+
+slow('a workflow runs both tests, unless --no-ci is given', async () => {
+  const workflow = '.github/workflows/properties.yml';
+  await cli(['init', project, '--class']);
+  expect(readFileSync(join(project, workflow), 'utf8')).toContain('vitest run consensus election');
+  await cli(['init', join(project, 'bare'), '--class', '--no-ci']);
+  expect(existsSync(join(project, 'bare', workflow))).toBe(false);
 });
 
 slow('the election passes a strict search', async () => {

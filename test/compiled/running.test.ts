@@ -53,7 +53,7 @@ test('a trap at the start is a violation before the first event', () => {
 });
 
 test('if traps are not checked, the node goes down at its next event', () => {
-  const world = ask(ask(probeWorld({ invariants: ['core/agreement'] }), 'abort'), 'put');
+  const world = ask(ask(probeWorld({ skip: ['core/does-not-trap'] }), 'abort'), 'put');
   expect([world.violation, world.nodes[0]?.status]).toEqual([null, 'down']);
 });
 

@@ -2,17 +2,17 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { multiPaxosInvariants } from '../../protocols/multi-paxos/invariants/index.ts';
-import { onRequest, pbftInvariants } from '../../protocols/pbft/invariants/index.ts';
+import { further, pbftInvariants } from '../../protocols/pbft/invariants/index.ts';
 import { raftEntry } from '../../protocols/raft/entry.ts';
 import { paperRules as multiPaxosRules } from '../../protocols/multi-paxos/api.ts';
 import { paperRules as pbftRules } from '../../protocols/pbft/api.ts';
 import { paperRules as raftRules } from '../../protocols/raft/api.ts';
 
-const raftAdditions = raftEntry.unpromised?.filter(({ isAddition }) => isAddition) ?? [];
+const raftAdditions = raftEntry.unpromised ?? [];
 const maps = [
   { name: 'raft', rules: raftRules, invariants: [...raftEntry.invariants, ...raftAdditions] },
   { name: 'multi-paxos', rules: multiPaxosRules, invariants: multiPaxosInvariants },
-  { name: 'pbft', rules: pbftRules, invariants: [...pbftInvariants, ...onRequest] },
+  { name: 'pbft', rules: pbftRules, invariants: [...pbftInvariants, ...further] },
 ];
 
 describe.each(maps)('the map from the papers to the code of $name', (map) => {

@@ -1,9 +1,11 @@
 /** Early warnings catch mutants, and blame no node for what a disk has lost. */
 import { expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { searchOf } from '../../sim/pipeline/index.ts';
 import { explore } from '../../sim/search/index.ts';
 import { cleanProtocol } from '../helpers/clean-protocols.ts';
 import { runText } from '../helpers/scenario-run.ts';
+import { onlyListed } from '../helpers/only-listed.ts';
 
 test.each([
   ['multi-paxos/promise-on-disk', 'paxos-promise-not-persisted', 'multi-paxos'],
@@ -11,7 +13,12 @@ test.each([
   ['replication/counted-is-stored', 'replication-ack-before-fsync', 'replication'],
   ['partitioning/frozen-while-changed', 'shard-move-lost-update', 'range-partitioning'],
 ])('%s catches %s (seed 1)', (id, mutant, protocol) => {
-  const subject = cleanProtocol(protocol, { nodes: 5, mutants: [mutant], invariants: [id] });
+  const subject = cleanProtocol(protocol, {
+    nodes: 5,
+    mutants: [mutant],
+    invariants: [id],
+    expect: 'violates',
+  });
   const { found } = explore(searchOf(subject, { seed: '1' }), { runs: 100 });
   expect(found?.violation.invariant).toBe(id);
 });
@@ -29,5 +36,5 @@ schedule:
   - restart n2
   - run 200ms
 `;
-  expect(runText(text, '1').violation).toBeNull();
+  expect(runText(JSON.stringify(onlyListed(parse(text))), '1').violation).toBeNull();
 });

@@ -10,8 +10,8 @@ const folder = temporaryFolder();
 
 const NEVER_DECIDES = `export default function createNode(host) {
   const role = host.id === 'n1' ? 'leader' : 'follower';
-  const shown = { role, term: 1, log: [], commitIndex: 0 };
-  setInterval(() => {}, 1000);
+  const shown = { role, term: 1, log: [{ term: 1, command: 'x' }], commitIndex: 0 };
+  setInterval(() => {}, 100);
   return { receive() {}, submit() {}, observe: () => shown };
 }`;
 

@@ -21,7 +21,16 @@ class Mark {
 }
 
 const write = { token: 1, fields: {}, barrier: true, outbox: [] };
-const timer = { name: 'a', key: 'b', armed: true, deadline: 1, queuedAt: 2, slot: 3, cause: 4 };
+const timer = {
+  name: 'a',
+  key: 'b',
+  armed: true,
+  deadline: 1,
+  lengthUs: 5,
+  queuedAt: 2,
+  slot: 3,
+  cause: 4,
+};
 /** The fields whose content a fork reads. */
 const examples: Readonly<Record<string, unknown>> = {
   writes: [write],

@@ -146,6 +146,7 @@ test.each(told)(
       cluster_config: { nodes: 5 },
       disk: { sync_ms: 0 },
       invariants: [agreement.id],
+      expect: 'violates' as const,
       schedule,
       after_schedule: 'stop' as const,
     };

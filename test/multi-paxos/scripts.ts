@@ -1,5 +1,5 @@
 /** Runs Multi-Paxos by a schedule, with all invariants that it promises. */
-import { onRequest } from '../../protocols/multi-paxos/invariants/index.ts';
+import { further } from '../../protocols/multi-paxos/invariants/index.ts';
 import type { MultiPaxosState } from '../../protocols/multi-paxos/state.ts';
 import type { World } from '../../sim/engine/index.ts';
 import { runText } from '../helpers/scenario-run.ts';
@@ -12,7 +12,7 @@ export function scripted(nodes: number, options: object, schedule: unknown[], mo
     cluster_config: { nodes },
     disk: { sync_ms: 0 },
     workload: { clients: 0 },
-    invariants: onRequest.map(({ id }) => id),
+    invariants: further.map(({ id }) => id),
     duration: '60s',
     schedule,
     after_schedule: 'stop',

@@ -47,7 +47,8 @@ const bugs: Readonly<Record<string, readonly [invariant: string, rules: Partial<
 };
 
 test.for(Object.entries(bugs))('a replica that %s', async ([, [id, rules]]) => {
-  const more = `network_assumptions: { byzantine: [n2] }\ninvariants: [pbft/${id}]`;
+  const more = `network_assumptions: { byzantine: [n2] }\ninvariants: [pbft/${id}]
+expect: violates`;
   const { totals } = await find(
     { subject: subjectWith(rules, more), seed: '1' },
     { runs: 20_000, shrink: { budget: 0 } },

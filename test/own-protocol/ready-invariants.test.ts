@@ -67,9 +67,9 @@ slow("a plain function sees a class whose own role is 'starting'", () => {
 });
 
 test('termination names all that is wrong with its arguments', () => {
-  expect(() => termination(null as never, { withinMs: 60_000 } as never)).toThrow(
-    /a function first.*needsOnlyQuorum: true.*withinMs/,
-  );
+  expect(() =>
+    termination(null as never, { withinMs: 60_000, needsOnlyQuorum: 1 } as never),
+  ).toThrow(/a function first.*needsOnlyQuorum: true.*withinMs/);
 });
 
 slow('a plain function sees what a class observes, also beside other invariants', () => {

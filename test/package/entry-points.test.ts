@@ -31,7 +31,12 @@ test.each([...catalogue.protocols.keys()].filter(isPublic))(
     const make = exported[name.replaceAll(/-(.)/g, (_all, first: string) => first.toUpperCase())];
     const protocol = (make as (rules: unknown) => unknown)(exported['paperRules']);
     const { hash, verdicts } = ran(name);
-    expect(ran(`./${name}`, { protocol })).toMatchObject({ hash, verdicts });
+    // The idle members of a user's Raft are checked too.
+    const own = ran(`./${name}`, { protocol });
+    expect(own.hash).toBe(hash);
+    expect(own.verdicts.filter(({ id }) => id !== 'liveness/idle-members-catch-up')).toEqual(
+      verdicts,
+    );
   },
 );
 

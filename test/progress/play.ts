@@ -5,9 +5,11 @@ import { run, runPrefix, timed, World, type Tally } from '../../sim/engine/index
 import { tallyRun } from '../../sim/evidence/index.ts';
 import { runsByCheck, untestedIn } from '../../sim/evidence/outcomes.ts';
 import { progressWarnings } from '../../sim/evidence/progress.ts';
+import { PROGRESS } from '../../sim/faults/index.ts';
 import { catalogueFor } from '../../sim/load/registry/index.ts';
-import { subjectOf, type Subject } from '../../sim/load/run/subject.ts';
+import { changed, subjectOf, type Subject } from '../../sim/load/run/subject.ts';
 import { searchFor } from '../../sim/pipeline/target.ts';
+import { setting } from '../../sim/scenario/index.ts';
 import { explore } from '../../sim/search/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 import { catalogueWith, type Flaw } from './broken.ts';
@@ -30,7 +32,12 @@ export async function subjectFor(id: string, row: Row, flaw: Flaw, keys: object)
   }).replaceAll('./own.mjs', name);
   const file = join(folder, 'test.yaml');
   const known = catalogueWith(scenario.protocol, flaw, ignored);
-  return subjectOf(text, file, await catalogueFor(text, file, known));
+  const whole = subjectOf(text, file, await catalogueFor(text, file, known));
+  if (id.startsWith('eventually/')) return whole;
+  const others = whole.prepare(SEED).world.invariants.filter((one) => one.id !== id);
+  const skip = [...(whole.scenario.skip ?? []), ...others.map((one) => one.id)];
+  // A search would add that one itself.
+  return changed(whole, setting({ skip: id === PROGRESS ? skip : [...skip, PROGRESS] }));
 }
 
 /** `violates ID`, the codes of the warnings about progress, `undecided` or `passes`. */

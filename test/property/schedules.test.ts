@@ -17,6 +17,7 @@ import { cli } from '../cli/harness.ts';
 import * as lock from '../examples/lock.ts';
 import { amount } from '../helpers/amount.ts';
 import { slow } from '../helpers/slow.ts';
+import { onlyListed } from '../helpers/only-listed.ts';
 
 expect.extend(runMatchers);
 
@@ -29,11 +30,13 @@ const raft = {
   options: { max_entries: 1 },
   disk: { sync_ms: 0 },
 };
-const forgetful = subject({
-  ...raft,
-  mutants: ['term-not-persisted'],
-  invariants: ['raft/election-safety', 'raft/log-matching'],
-});
+const forgetful = subject(
+  onlyListed({
+    ...raft,
+    mutants: ['term-not-persisted'],
+    invariants: ['raft/election-safety', 'raft/log-matching'],
+  }),
+);
 const holds = (run: Schedule) => run.holds();
 
 describe('schedules', () => {

@@ -115,7 +115,10 @@ describe('holds(id)', () => {
 });
 
 describe('the reporter', () => {
-  const clients = { workload: { clients: 2 }, invariants: [SAFETY] };
+  const clients = {
+    workload: { clients: 2 },
+    skip: ['raft/liveness', 'liveness/core-makes-progress'],
+  };
   const idleRules = { voteIsFree: () => false };
   const idle = raftWith(idleRules, clients);
   const right = raftWith({}, { workload: clients.workload, skip: ['raft/liveness'] });
@@ -128,7 +131,7 @@ describe('the reporter', () => {
     expect(() => fc.assert(holding(schedules(idle)), strictly)).toThrow(GAP);
     expect(() => fc.assert(holding(schedules(idle, { strict: true })), options)).toThrow(GAP);
     const module = moduleWith(idleRules);
-    const drawn = scenarios({ base: { ...base, invariants: [SAFETY], strict: true }, module });
+    const drawn = scenarios({ base: { ...base, skip: clients.skip, strict: true }, module });
     expect(() => fc.assert(holding(drawn), { ...options, numRuns: 4 })).toThrow(GAP);
   });
 

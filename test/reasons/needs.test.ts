@@ -63,7 +63,12 @@ test.each([
     { options: { snapshot_threshold: 1 } },
   ],
   [
-    { mutants: ['read-local-leader'], workload, invariants: ['raft/log-matching'] },
+    {
+      mutants: ['read-local-leader'],
+      workload,
+      invariants: ['raft/log-matching'],
+      expect: 'violates',
+    },
     { invariants: ['history/linearizable'] },
   ],
 ])('a search of %j lacks %j', (stated, lacking) => {

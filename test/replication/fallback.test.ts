@@ -10,7 +10,7 @@ test('a mutant that skips the check of its bug still passes with `fallback_ms`',
     cluster_config: { nodes: 3 },
     network_assumptions: { latency_ms: 5 },
     workload: { clients: 4 },
-    skip: ['replication/visible-is-stored'],
+    skip: ['replication/visible-is-stored', 'replication/resumes-waiting'],
     duration: '200ms',
     seed: 1,
   });

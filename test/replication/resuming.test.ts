@@ -2,13 +2,14 @@
 import { expect, test } from 'vitest';
 import { played, witness } from '../partitioning/witness.ts';
 import { slow } from '../helpers/slow.ts';
+import { onlyListed } from '../helpers/only-listed.ts';
 
 const MUTANT = 'fallback-awaits-quiet';
 const RESUMES = 'replication/resumes-waiting';
 const SURVIVES = 'replication/acknowledged-survives';
 
 test('the check tells a primary that resumes from one that waits for a quiet moment', () => {
-  const scenario = { ...witness(MUTANT), duration: '300ms', invariants: [RESUMES] };
+  const scenario = onlyListed({ ...witness(MUTANT), duration: '300ms', invariants: [RESUMES] });
   expect(played(scenario).violation).toBeNull();
   expect(played({ ...scenario, mutants: [MUTANT] }).violation?.invariant).toBe(RESUMES);
 });

@@ -75,7 +75,7 @@ const takesShortProof: Partial<PbftRules> = {
 };
 
 slow('a NEW-VIEW that lacks a member ends in disagreement in over one run of 50', () => {
-  const target = pbftWith(takesShortProof, { invariants: ['pbft/agreement'] });
+  const target = pbftWith(takesShortProof, { invariants: ['pbft/agreement'], expect: 'violates' });
   expect(violationsIn(target, 100).filter((id) => id === 'pbft/agreement').length).toBeGreaterThan(
     2,
   );
@@ -91,7 +91,7 @@ slow('a safe variant is told that it has only a warning, and how to skip it', as
   // Skipping views may cost progress, but never safety.
   const eager = pbftWith(
     { viewToJoin: (_view, _faults, [first]) => (first === undefined ? null : first.view + 2) },
-    { network_assumptions: {}, skip: ['pbft/liveness'] },
+    { network_assumptions: {}, skip: ['pbft/liveness', 'pbft/every-client-served'] },
   );
   let polls = 0;
   const report = await reportOf(eager, () => polls++ > 30);

@@ -282,7 +282,7 @@ test('an option with weaker guarantees is checked against those, unless the scen
   const idsOf = (text: string) => {
     const scenario = `name: what is promised\ncluster_config: { nodes: 3 }\n${text}`;
     const { world } = subject(scenario).prepare('1');
-    return world.invariants.map(({ id }) => id);
+    return world.invariants.flatMap(({ id, isOnDemand }) => (isOnDemand ? [] : id));
   };
   const broadcast = (order: string) => `protocol: broadcast\noptions: { order: ${order} }\n`;
   const [fifo, causal] = ['broadcast/fifo-order', 'broadcast/causal-order'];
@@ -290,7 +290,7 @@ test('an option with weaker guarantees is checked against those, unless the scen
   expect(idsOf(broadcast('none'))).toEqual([integrity]);
   expect(idsOf(broadcast('fifo'))).toEqual([fifo, integrity]);
   expect(idsOf(broadcast('causal'))).toEqual([fifo, causal, integrity]);
-  expect(idsOf(`${broadcast('fifo')}invariants: [${causal}]\n`)).toEqual([causal]);
+  expect(idsOf(`${broadcast('fifo')}invariants: [${causal}]\n`)).toEqual([fifo, causal, integrity]);
   const clocks = (clock: string) =>
     idsOf(`protocol: conflict-resolution\noptions: { clock: ${clock} }\n`);
   expect(clocks('physical')).not.toContain('conflict-resolution/own-write-wins');

@@ -32,7 +32,8 @@ test('the posts of an author who is down still pay for their messages', async ()
     invariants: ['broadcast/frugal'],
     schedule,
   });
-  expect(result).toMatchObject({ code: 0, untested: [] });
+  expect(result.code).toBe(0);
+  expect(result.untested).not.toContain('broadcast/frugal');
 });
 
 test('delivery is judged only where no message is lost', async () => {

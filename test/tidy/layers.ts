@@ -15,7 +15,7 @@ export interface Layer {
 /** What protocols and invariants may call of the engine: assertions, copies, hashes, facts. */
 const pureNames =
   'clone|pick|merged|deepFreeze|hex32|finish|exactText|isObject|isEqual|canonical|' +
-  'ModuleError|vacuousBy';
+  'isMapping|isUnnamed|longestTimeoutUs|ModuleError|vacuousBy';
 const pure = new RegExp(`^(?:assert\\w*|\\w*[hH]ash\\w*|mix\\w*|runFact|${pureNames})$`);
 const contract = ['pure sim/engine'];
 const everything = ['sim', 'protocols', 'invariants'];

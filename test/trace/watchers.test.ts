@@ -33,8 +33,8 @@ test.each<[RunObserver[], boolean]>([
 const monitor: Monitor = { afterEvent: () => null, fork: () => monitor };
 
 test.each<[Partial<Invariant>, boolean]>([
-  [{}, true],
-  [{ isEarlyWarning: true }, true],
+  [{}, false],
+  [{ isEarlyWarning: true }, false],
   [{ isOnDemand: true }, true],
   [{ isEarlyWarning: true, isOnDemand: true }, false],
   [{ extendsRun: true }, false],
@@ -46,8 +46,9 @@ test.each<[Partial<Invariant>, boolean]>([
   const prepared = target.prepare('1');
   const added = { id: 'test/new', title: '', source: '', create: () => monitor, ...flags };
   const world = { ...prepared.world, invariants: [...prepared.world.invariants, added] };
+  const entry = { ...prepared.entry, invariants: world.invariants };
   const taken: boolean[] = [];
-  replayPrepared(readTrace(joinParts(parts)).trace as Trace, { ...prepared, world }, [
+  replayPrepared(readTrace(joinParts(parts)).trace as Trace, { ...prepared, entry, world }, [
     { ...deaf, begin: ({ config }) => void taken.push(config.invariants.includes(added)) },
   ]);
   expect(taken).toEqual([isTaken]);

@@ -11,6 +11,7 @@ import { scriptScenario } from '../../sim/load/registry/mutant-scenarios.ts';
 import { errors } from '../helpers/mutant-trial.ts';
 import { runText } from '../helpers/scenario-run.ts';
 import { slow } from '../helpers/slow.ts';
+import { onlyListed } from '../helpers/only-listed.ts';
 
 function play(scenario: object, seed = 1, look?: (world: World) => void): World {
   return runText(stringify({ disk: { sync_ms: 0 }, ...scenario }), String(seed), look);
@@ -186,7 +187,10 @@ describe('commit over Raft', () => {
     const scenario = scenarioOf(id);
     const schedule = [...(scenario.schedule ?? []), 'request n1 get x'];
     const rowAfterRead = (mutants: string[]) =>
-      rowAt(play({ ...scenario, invariants: ['transactions/one-fate'], schedule, mutants }), 'x');
+      rowAt(
+        play(onlyListed({ ...scenario, invariants: ['transactions/one-fate'], schedule, mutants })),
+        'x',
+      );
     expect(rowAfterRead([id])).toMatchObject({ value: 1, lock: null });
     expect(rowAfterRead([])).toMatchObject({ value: 0, lock: null });
   });

@@ -40,7 +40,7 @@ schedule:
   - restart n2
 `;
   expect(runText(text, '44').violation).toBeNull();
-  const mutated = runText(`${text}mutants: [2pc-response-not-logged]`, '44');
+  const mutated = runText(`${text}mutants: [2pc-response-not-logged]\nexpect: violates`, '44');
   expect(mutated.violation?.invariant).toBe('history/exactly-once');
 });
 

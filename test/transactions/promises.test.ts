@@ -73,7 +73,7 @@ describe('promises', () => {
 
   test('two-phase commit needs a deadlock policy and time for answers to make progress', () => {
     expect(stated('two-phase-commit', {}).invariants).toContain('transactions/progress');
-    expect(stated('two-phase-commit', {}).checked).not.toContain('transactions/progress');
+    expect(stated('two-phase-commit', {}).checked).toContain('transactions/progress');
     expect(stated('two-phase-commit', { deadlocks: 'none' }).progress).toBe(false);
     expect(stated('two-phase-commit', { resend_ms: 1 }).progress).toBe(false);
   });

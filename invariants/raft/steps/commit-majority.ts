@@ -2,7 +2,8 @@
  * A leader commits only what a majority holds. Logs do not show who votes, so only a leader that
  * reports its `electorates` can be proven wrong.
  */
-import type { Fact, Finding } from '../../../sim/engine/index.ts';
+import { isObject } from '../../../sim/engine/index.ts';
+import type { Fact, Finding, World, WorldView } from '../../../sim/engine/index.ts';
 import { aboutEntry } from '../facts.ts';
 import { leaderCompleteness } from '../leader-completeness.ts';
 import { isSameData, NONE } from '../server.ts';
@@ -15,7 +16,7 @@ import {
   type StepChecker,
   type StepRule,
 } from './rule.ts';
-import { blocks } from './voters.ts';
+import { blocks, isCountExcused } from './voters.ts';
 
 export const commitOnMajority: StepRule = {
   id: 'raft/commit-on-majority',
@@ -64,6 +65,8 @@ class CommitOnMajority implements StepChecker {
   private appends: readonly Report[] = [];
   /** A commit that looks wrong unless one of these servers has the entry in its next report. */
   private awaited: { readonly commit: Commit; readonly servers: readonly Report[] } | null = null;
+  /** The nodes that have held the latest commit's entry, and have lost it. Replaced. */
+  private losers: readonly number[] = [];
   /** By node. */
   private configurations: (Configuration | undefined)[] = [];
 
@@ -80,8 +83,11 @@ class CommitOnMajority implements StepChecker {
     const commit = commitIn(step, this.configurations[node]);
     const { latest } = this;
     if (commit !== null) this.onCommit(commit, step);
-    else if (latest !== null && isLostIn(step, latest)) {
-      step.suspect('entry-lost', () => lossOf(latest, step));
+    else if (latest !== null) {
+      const isLost = isLostIn(step, latest);
+      if (isLost) this.losers = [...this.losers, node];
+      if (this.losers.includes(node) && isLossProven(step, latest)) return lossOf(latest, step);
+      if (isLost) step.suspect('entry-lost', () => lossOf(latest, step));
     }
     if (this.doubts.length === 0) return null;
     this.doubts = this.doubts
@@ -117,6 +123,7 @@ class CommitOnMajority implements StepChecker {
   private onCommit(commit: Commit, step: Step): void {
     const { electorates = [] } = commit;
     this.latest = commit;
+    this.losers = [];
     if (canBeOutvoted(commit, step))
       this.awaitReports(commit, this.mayHaveReceived(commit, step), step);
     const isServer = (name: string): boolean => step.reports.some((one) => one?.name === name);
@@ -163,6 +170,23 @@ function isLostIn(step: Step, commit: Commit): boolean {
   const { previous, report } = step;
   if (previous === undefined || !holds(previous, commit) || holds(report, commit)) return false;
   return canBeOutvoted(commit, step);
+}
+
+/** A class or a module is never late. Without `electorates`, the others may have been removed. */
+function isLossProven(step: Step, commit: Commit): boolean {
+  const { report, world } = step;
+  if (!report.isSettled || holds(report, commit) || isCountExcused(world)) return false;
+  if (commit.electorates === undefined && hasChangedMembers(world)) return false;
+  const unsettled = lackingIn(step, commit).filter(({ isSettled }) => !isSettled);
+  return canBeOutvoted(commit, step, unsettled);
+}
+
+function hasChangedMembers(world: WorldView): boolean {
+  for (let link = (world as World).struck; link; link = link.before) {
+    const { command } = link.action;
+    if (isObject(command) && command['type'] === 'change-membership') return true;
+  }
+  return false;
 }
 
 function doubtOf(commit: Commit, voters: readonly string[], step: Step): Doubt {

@@ -79,7 +79,8 @@ class OneVotePerTerm implements StepChecker {
     this.elections = [...others, election].slice(-REMEMBERED);
 
     const isWithdrawn = first !== undefined && hasChanged && isForCandidate(first, election);
-    if (isWithdrawn && votedFor !== election.winner) {
+    const wasUnseen = !step.isSameProcess && step.keptUntil < (first?.by.event ?? 0);
+    if (isWithdrawn && !wasUnseen && votedFor !== election.winner) {
       step.suspect('vote-changed', () => withdrawalOf(first, report));
     }
     const proven = election.doubleVotes.find((one) => isProven(one, election, step));

@@ -10,6 +10,8 @@ export interface Report {
   readonly event: number;
   readonly state: Server & Readonly<Before>;
   readonly observation: ServerObservation;
+  /** Schism has read it itself, from a server that has loaded its state and awaits no write. */
+  readonly isSettled: boolean;
 }
 
 export interface Step {
@@ -26,6 +28,8 @@ export interface Step {
   readonly heardAt: readonly (number | undefined)[];
   /** A message from another node has reached this server's process. */
   readonly hasHeard: boolean;
+  /** The last event before this one by which the server had stored or sent all that it showed. */
+  readonly keptUntil: number;
   describe(this: void, entry: Entry): string;
   /** `explain` is called only the first time in a run. */
   suspect(suspicion: RaftSuspicion, explain: () => Finding): void;

@@ -56,7 +56,7 @@ export class StepWatch {
   onReport(
     report: Report,
     isSameProcess: boolean,
-    reader: Pick<Step, 'world' | 'isCurrent' | 'heardAt' | 'hasHeard' | 'describe'>,
+    reader: Pick<Step, 'world' | 'isCurrent' | 'heardAt' | 'hasHeard' | 'keptUntil' | 'describe'>,
   ): Finding | null {
     const { reports } = this;
     const previous = reports[report.node];

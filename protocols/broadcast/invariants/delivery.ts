@@ -13,7 +13,6 @@ export const integrity: Invariant = {
 
 export const deliversAll: Invariant = {
   id: 'broadcast/delivers-all',
-  isAddition: true,
   title: 'once every message has arrived, every node has delivered every post',
   source: 'Hadzilacos and Toueg, TR 94-1425, §3.1 (validity and agreement)',
   create: () => new AllDelivered(),
@@ -82,6 +81,8 @@ const COPYING: ReadonlySet<string> = new Set(['duplicate', 'repeat', 'replay-old
 /** Whether as many messages have reached running nodes as were sent, and none was a copy. */
 function hasAllArrived(world: World, arrived: number): boolean {
   const { nodes, correctNodes, config } = world;
+  // A light world does not say which messages were copies.
+  if (world.struck === undefined) return false;
   if (arrived !== sumOf(world, 'sent')) return false;
   if (nodes.some(({ state, incarnation }) => state === null || incarnation > 0)) return false;
   for (let link = world.struck; link !== null; link = link.before) {

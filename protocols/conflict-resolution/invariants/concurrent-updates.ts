@@ -13,7 +13,6 @@ import { found, includes, isSameVector, observeChange, type Before } from './rep
 
 export const concurrentUpdates: Invariant = {
   id: 'conflict-resolution/concurrent-updates',
-  isAddition: true,
   title: 'a merge counts every add, and loses a version only to one that supersedes it',
   source: 'Burckhardt et al., POPL 2014, §3 (specifications of replicated types)',
   create: () => new ConcurrentUpdates(),

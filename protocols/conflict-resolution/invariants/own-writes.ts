@@ -26,7 +26,6 @@ export const readIsReplaced: Invariant = {
   id: 'conflict-resolution/read-is-replaced',
   title: 'a write replaces what its client last read, and the versions before it, and no others',
   source: 'DeCandia et al. 2007, §4.4 (the context)',
-  isAddition: true,
   create: (world) =>
     new OwnWrites(world, { hasRival: hasSiblings, problem: differsFromRead, needsClient: true }),
 };

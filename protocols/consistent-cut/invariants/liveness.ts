@@ -6,7 +6,6 @@ import { completedBy, recordingOf } from './snapshots.ts';
 
 export const liveness: Invariant = {
   id: 'consistent-cut/liveness',
-  isAddition: true,
   holdsOnceJudged: true,
   needsOnlyQuorum: false,
   deadlineMs: (cluster, world) => boundMs(cluster, world as World | undefined),

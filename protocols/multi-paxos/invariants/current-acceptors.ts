@@ -3,7 +3,7 @@
  * need, so it excuses a node that has forgotten or missed a change. This check remembers changes.
  */
 import { hasLostSyncedData, ProgressMonitor, type Progress } from '../../../invariants/index.ts';
-import { finish, mix } from '../../../sim/engine/index.ts';
+import { clone, finish, mix } from '../../../sim/engine/index.ts';
 import type { Finding, Invariant, Monitor, World, WorldView } from '../../../sim/engine/index.ts';
 import type { Configuration } from '../messages.ts';
 import { isUp, stateOf } from './cluster.ts';
@@ -13,7 +13,7 @@ export const currentAcceptorsSuffice: Invariant = {
   ...liveness,
   id: 'multi-paxos/current-acceptors-suffice',
   kind: 'eventually',
-  isAddition: true,
+  needsEveryLink: true,
   title: 'after the last fault, a leader decides a slot without acceptors that were replaced',
   source: 'Paxos Made Simple, §2.4; §3, end',
   create: () => new CurrentAcceptors(new ProgressMonitor(alwaysOwed), [], []),
@@ -71,7 +71,7 @@ class CurrentAcceptors implements Monitor {
     const known = stateOf(world, node)?.configurations ?? [];
     for (const one of known) {
       if (this.configurations.some(({ from }) => from === one.from)) continue;
-      this.configurations = [...this.configurations, one];
+      this.configurations = [...this.configurations, clone(one)];
     }
     const from = known[0]?.from ?? 1;
     if (from <= (this.handovers[node] ?? 1)) return;

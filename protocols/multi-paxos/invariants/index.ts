@@ -42,4 +42,4 @@ export const multiPaxosInvariants: readonly Invariant[] = [
 ];
 
 /** Further checks of progress. They hold, but a scenario has to ask for them. */
-export const onRequest: readonly Invariant[] = [currentAcceptorsSuffice, learnersCatchUp];
+export const further: readonly Invariant[] = [currentAcceptorsSuffice, learnersCatchUp];

@@ -16,7 +16,7 @@ export const learnersCatchUp: Invariant = {
   ...liveness,
   id: 'multi-paxos/learners-catch-up',
   kind: 'eventually',
-  isAddition: true,
+  needsEveryLink: true,
   deadlineMs: boundMs,
   title: 'after the last fault, every running learner learns what a leader has decided',
   source: 'Paxos Made Simple, §2.3',

@@ -20,7 +20,7 @@ export function rangePromises(
     idle: mayMove ? [] : ['partitioning/sessions-move'],
     // Without groups, a range is on one disk.
     untolerated: options.groups === undefined ? ['destroy'] : [],
-    onRequest: ['partitioning/progress'],
+    kept: ['partitioning/progress'],
     progress: !isUnsafe && groups.every(makesProgress) && !givesUpEarly(options, facts),
   };
 }

@@ -91,7 +91,7 @@ function options(
 
 function promises(written: Readonly<Record<string, unknown>>, facts: ClusterFacts): StatedPromises {
   return {
-    onRequest: [progress.id, ringsAgree.id],
+    kept: [progress.id, ringsAgree.id],
     // A lone node has no peer that could confirm a copy.
     idle: facts.nodes === 1 ? [confirmationsCurrent.id] : [],
     progress: !givesUpEarly(options(written, facts), facts),

@@ -34,7 +34,7 @@ export const internal: readonly Invariant[] = [
 ];
 
 /** Checked only on request. */
-export const onRequest: readonly Invariant[] = [everyClientServed];
+export const further: readonly Invariant[] = [everyClientServed];
 
 /** In checking order. The first violation ends the run. */
 export const pbftInvariants: readonly Invariant[] = [

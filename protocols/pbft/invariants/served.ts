@@ -37,7 +37,7 @@ const SLOWEST_TURN = 5;
 export const everyClientServed: Invariant = {
   id: 'pbft/every-client-served',
   kind: 'eventually',
-  isAddition: true,
+  needsEveryLink: true,
   holdsOnceJudged: true,
   deadlineMs: (cluster) => boundMs(cluster, TIMEOUTS),
   needsOnlyQuorum: true,

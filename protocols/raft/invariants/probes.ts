@@ -22,7 +22,6 @@ const shipping: Shipping = {
 export const boundedProbes: Invariant = {
   id: 'raft/bounded-probes',
   kind: 'always',
-  isAddition: true,
   title: 'replies that show no progress cause no flood of messages',
   source: 'Raft, dissertation, §10.2.2; etcd/raft, tracker/progress.go',
   create: () => new Paced(shipping),

@@ -12,9 +12,17 @@ function followedBy(world: WorldView, node: number): string | null {
   return state?.role === 'follower' ? state.leaderId : null;
 }
 
+/** A light world has a list of timers, and the engine a map. */
+function awaitsElection(world: WorldView, node: number): boolean {
+  for (const { name, armed } of (world as World).nodes[node]?.timers.values() ?? []) {
+    if (armed && name === 'election') return true;
+  }
+  return false;
+}
+
 function check(world: WorldView, node: number): Finding | null {
   const leader = followedBy(world, node);
-  if (leader === null || (world as World).nodes[node]?.timers.get('election')?.armed) return null;
+  if (leader === null || awaitsElection(world, node)) return null;
   const name = nodeIdOf(world, node);
   const text = `${name} follows ${leader}, and its election timer is not running`;
   return {
@@ -26,7 +34,6 @@ function check(world: WorldView, node: number): Finding | null {
 export const redirectExpires: Invariant = {
   id: 'raft/redirect-expires',
   kind: 'always',
-  isAddition: true,
   title: 'a follower redirects clients to a leader only until its election timeout',
   source: 'Raft, dissertation, §6.2',
   create: () =>

@@ -20,7 +20,7 @@ export function twoPhasePromises(options: CommitOptions, facts: ClusterFacts): S
     // It is about a participant and a coordinator that fail apart.
     idle: facts.nodes === 1 ? ['transactions/decision-is-durable'] : [],
     progress: deadlocks !== 'none' && waitsForAnswers(options, facts),
-    onRequest: [
+    kept: [
       ...(deadlocks === 'none' ? [] : ['transactions/progress']),
       ...(prevents && waitsForAnswers(options, facts) ? ['transactions/no-deadlock'] : []),
     ],

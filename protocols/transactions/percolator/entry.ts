@@ -50,7 +50,7 @@ export const percolatorEntry: ProtocolEntry = {
   consistency: 'strong-snapshot-isolation',
   promises: ({ isolation }) => ({
     ...(isolation === 'serializable' && { consistency: 'linearizable' }),
-    onRequest: [percolatorProgress.id],
+    kept: [percolatorProgress.id],
   }),
   invariants: percolatorInvariants,
   unpromised: [percolatorProgress],

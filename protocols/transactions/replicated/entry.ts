@@ -136,7 +136,7 @@ function promises(written: Written, facts: ClusterFacts): StatedPromises {
   return {
     atRisk: mayBeStale ? ['history/linearizable'] : [],
     progress: elects && inner.every(({ progress = true }) => progress),
-    onRequest: [replicatedProgress.id],
+    kept: [replicatedProgress.id],
   };
 }
 

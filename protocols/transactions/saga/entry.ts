@@ -49,7 +49,7 @@ export const sagaEntry: ProtocolEntry = {
   promises: (_written, { deduplicate }) => ({
     // Without deduplication, a retry starts a second saga.
     atRisk: deduplicate ? [] : ['saga/steps-once'],
-    onRequest: [sagaProgress.id],
+    kept: [sagaProgress.id],
   }),
   invariants: sagaInvariants,
   unpromised: [sagaProgress],

@@ -4,7 +4,6 @@ import {
   checkAndName,
   ConsistencyError,
   checkAsRead,
-  hasLostUpdates,
   models,
   writeEvidence,
 } from '../../../invariants/history/index.ts';
@@ -126,21 +125,11 @@ function checkOne({ file, read }: NamedHistory, flags: CheckFlags): Checked {
         flags,
       );
     }
-    if (!hasLostRegister(checked, quiescentAt)) return checked;
-    return withGap(checked, reason('eventual-updates-lost', {}), flags);
+    return checked;
   } catch (error) {
     if (error instanceof ConsistencyError) throw new UsageError(`--consistency ${error.message}`);
     throw error;
   }
-}
-
-/** The other models are invalid at `eventual` if they lose an update. */
-function hasLostRegister(
-  { read, model, consistency }: Checked,
-  quiescentAt: number | null,
-): boolean {
-  if (consistency !== 'eventual' || quiescentAt === null || typeof model === 'string') return false;
-  return model.access !== undefined && hasLostUpdates(read.history, model, quiescentAt);
 }
 
 function withGap(checked: Checked, gap: Reason, { strict }: CheckFlags): Checked {

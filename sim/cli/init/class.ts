@@ -4,7 +4,7 @@ import { packageRoot } from '../../support/package/index.ts';
 import { compilerText } from './texts.ts';
 
 const IMPORTS = `import * as fc from 'fast-check';
-import { plugin, schedules, subject } from 'schism/property';
+import { schedules, subject } from 'schism/property';
 import { test } from 'vitest';
 `;
 
@@ -13,47 +13,57 @@ test.each([3, 5])('Raft is safe and live on %i nodes', { timeout: 600_000 }, asy
   const cluster = subject({
     protocol: './consensus/node.ts',
     cluster_config: { nodes },
-    invariants: [
-      'consensus/same-data',
-      'liveness/every-member-decides',
-      'liveness/idle-members-catch-up',
-    ],
-    total_outages: true,
-    extra_faults: ['cut-broadcast'],
+    workload: { clients: 2, operations: { kind: 'map', keys: 3 } },
   });
-  const anyRun = schedules(cluster, { strict: true });
+  const anyRun = schedules(cluster, { regressions: \`regressions/raft-\${nodes}\` });
   const property = fc.asyncProperty(anyRun, async (run) => run.holds());
-  await fc.assert(property, { seed: 1, numRuns: 200, plugins: [plugin()] });
+  await fc.assert(property, { seed: 1, numRuns: 200 });
 });
 `;
 
 const RAFT_SCENARIO = `name: Raft is safe and live
 protocol: ./node.ts
 cluster_config: { nodes: 3 }
-# A search also cuts the power of all nodes, and the whole network for ten minutes.
-total_outages: true
-# The next line compares the nodes' data, and makes a stall a failure. It is only for searches.
-# invariants: [consensus/same-data, liveness/every-member-decides]
+workload: { clients: 2, operations: { kind: map, keys: 3 } }
 `;
 
 const ELECTION_TEST = `${IMPORTS}
-const cluster = subject({
-  protocol: './election/node.ts',
-  cluster_config: { nodes: 3 },
-  total_outages: true,
-});
+const cluster = subject({ protocol: './election/node.ts', cluster_config: { nodes: 3 } });
 
 test('no term has two leaders', { timeout: 600_000 }, async () => {
-  const anyRun = schedules(cluster, { strict: true });
+  const anyRun = schedules(cluster, { regressions: 'regressions/election' });
   const property = fc.asyncProperty(anyRun, async (run) => run.holds());
-  await fc.assert(property, { seed: 1, numRuns: 200, plugins: [plugin()] });
+  await fc.assert(property, { seed: 1, numRuns: 200 });
 });
 `;
 
 const ELECTION_SCENARIO = `name: no term has two leaders
 protocol: ./node.ts
 cluster_config: { nodes: 3 }
-total_outages: true
+`;
+
+export const classWorkflow = (install: string) => `\
+# Runs the properties on every push. A failure uploads its trace, report and regression file.
+name: properties
+on: [push, pull_request]
+permissions: { contents: read }
+jobs:
+  properties:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with: { node-version: 22 }
+      # package.json says where schism comes from: a repository, or a file that is committed.
+      - run: ${install}
+      - run: npx --no vitest run consensus election
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: traces
+          path: |
+            out
+            regressions
 `;
 
 export function classExamples(): Readonly<Record<string, string>> {

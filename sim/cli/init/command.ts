@@ -7,7 +7,7 @@ import { detectRunner, isInstalled, runnerNamed } from '../../support/test-runne
 import { importPath, testCommand, testPath, TIMEOUT } from '../../support/test-runner/index.ts';
 import { quoted, UsageError, writeWhole, type Session } from '../terminal/index.ts';
 import { nightlyWorkflow } from './campaign-workflow.ts';
-import { classExamples } from './class.ts';
+import { classExamples, classWorkflow } from './class.ts';
 import { DATABASE_SCENARIO, databaseExample } from './database.ts';
 import type { InitFlags } from './flags.ts';
 import { programsExample, shopTest } from './programs.ts';
@@ -73,7 +73,7 @@ export function initCommand(folder: string, flags: InitFlags, { io }: Session): 
 }
 
 function starterFor(folder: string, flags: InitFlags, install: string): Starter {
-  if (flags.class === true) return withClass();
+  if (flags.class === true) return withClass(flags, install);
   if (flags.programs === true) return withPrograms(folder);
   if (flags.database === true) return withDatabase();
   if (flags.raft !== true) return withScenario(folder, flags, install);
@@ -94,9 +94,12 @@ function starterFor(folder: string, flags: InitFlags, install: string): Starter 
   };
 }
 
-function withClass(): Starter {
+function withClass({ ci }: InitFlags, install: string): Starter {
   return {
-    files: classExamples(),
+    files: {
+      ...classExamples(),
+      ...(ci && { '.github/workflows/properties.yml': classWorkflow(install) }),
+    },
     packages: FOR_PROPERTIES,
     usesVitest: true,
     commands: ['npx --no vitest run consensus'],

@@ -11,7 +11,7 @@ export function registerInit(program: Command, io: Io): void {
       'Writes starter files, with a test for Jest, Vitest or node --test. Overwrites nothing.',
     )
     .argument('[folder]', 'the folder of the project', '.')
-    .option('--class', 'only write a class, the function that makes a node of it, and a property')
+    .option('--class', 'only write a class, the code that connects it, a property and a workflow')
     .option('--protocol', 'also write an example protocol with its invariant, scenario and test')
     .option('--programs', 'only write two programs and a test that runs them under faults')
     .option('--database', 'only write a scenario and an adapter to test your own database')

@@ -7,7 +7,6 @@ import {
   initialWarnings,
   unmetNeeds,
   unsoughtShows,
-  unlistedGaps,
   unusedKeyWarnings,
 } from '../../evidence/index.ts';
 import { askedChecks, withKinds } from '../../evidence/index.ts';
@@ -122,7 +121,6 @@ function modelCheckVerdict(result: ExhaustResult, isInterrupted: boolean): Verdi
       ...goals.map((one) => withKinds(one, scenario, plan.subject.catalogue)),
       ...reasons,
       ...doubts,
-      ...unlistedGaps(scenario, plan.subject.prepare(plan.seed).world.unlisted ?? []),
       ...initialWarnings(scenario),
       ...unusedKeyWarnings(scenario),
       ...unmetNeeds(scenario),

@@ -26,6 +26,12 @@ interface Submission {
   readonly text: string;
 }
 
+/** A result of `createHash`, and what it was made of, as text. */
+export interface Digest {
+  readonly input: string;
+  readonly output: string;
+}
+
 export interface ClassDetails {
   /** How many inputs the node has taken since its start. */
   readonly steps: number;
@@ -59,8 +65,18 @@ export interface WithClassDetails<State = object> {
   readonly ignoredHook?: string | undefined;
   /** Whether a node has called a keyed function of `node:crypto`, in any run so far. */
   hasUsedKey?(): boolean;
+  /** Whether `host.sign` makes all of its signatures, if its module says so. */
+  readonly signsOnlyWithHost?: boolean | undefined;
+  /** Returns the digests that its nodes make during `work`. */
+  digestsDuring?(work: () => void): readonly Digest[];
   /** Whether the timer has had one period since the node's start, and so is no growing timeout. */
   isRoutineTimer?(state: State, name: string, key: string): boolean;
+  /** Whether the node waits for a timeout that is too long to be among its timers. */
+  hasDistantTimeout?(state: State): boolean;
+  /** It observes the fields of a Raft. */
+  readonly isRaft?: boolean;
+  /** The timeout that a timer of this length stands for. */
+  timeoutOf?(name: string, lengthUs: number): number;
   /** Unlike `describe`, which stored schedules quote, it keeps the fields of a long record. */
   readonly describeInStory?: (message: object) => string;
   /** The same for all messages of a story, with what differs or what the violation quotes. */

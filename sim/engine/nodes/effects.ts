@@ -313,7 +313,8 @@ export class NodeActions implements Effects<AnyMessage, string> {
     this.noteRate();
     const deadline = world.now + node.clock.duration(local);
     const { schedule, eventIndex } = world;
-    schedule.arm(EventKind.timer, node.timers, node.index, timer, key, deadline, eventIndex);
+    const { timers, index } = node;
+    schedule.arm(EventKind.timer, timers, index, timer, key, deadline, eventIndex, least + range);
   }
 
   cancelTimer(timer: string, key = ''): void {

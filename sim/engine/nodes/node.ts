@@ -13,6 +13,8 @@ export interface TimerRecord {
   armed: boolean;
   /** When it fires, in microseconds. */
   deadline: number;
+  /** The longest delay that the node has allowed for it, in microseconds. */
+  lengthUs: number;
   /** When its queue entry is due: at or before the deadline. */
   queuedAt: number;
   slot: number;
@@ -135,8 +137,8 @@ export class ClientRuntime {
 
 function forkTimers(timers: Timers): Timers {
   const copy: Timers = new Map();
-  for (const [id, { name, key, armed, deadline, queuedAt, slot, cause }] of timers) {
-    copy.set(id, { name, key, armed, deadline, queuedAt, slot, cause });
+  for (const [id, { name, key, armed, deadline, lengthUs, queuedAt, slot, cause }] of timers) {
+    copy.set(id, { name, key, armed, deadline, lengthUs, queuedAt, slot, cause });
   }
   return copy;
 }

@@ -73,6 +73,8 @@ export type PlainKind =
   | 'ended-by-known'
   /** Raft's five invariants were on. */
   | 'raft-checked'
+  /** A step looked wrong in a Raft that Schism reads itself, and that shows no `electorates`. */
+  | 'raft-read-directly'
   /** A server came back with a lower term. */
   | 'raft-term-lost'
   /** A node counted a message that its sender had not stored. */
@@ -87,8 +89,6 @@ export type PlainKind =
   | 'has-read-of-write'
   /** Writes were confirmed, but no read returned one. */
   | 'no-read-of-write'
-  /** The final reads agree, but lack a confirmed update. */
-  | 'updates-lost'
   /** The history is valid only because a read of null says nothing. */
   | 'read-in-doubt'
   /** A node decided something. */
@@ -282,6 +282,8 @@ export interface RecordFacts {
     needs: 'server' | 'leader' | 'entry' | 'commit';
     isOptional: boolean;
   };
+  /** A default check has stopped, because a field that it reads has another shape. */
+  'fields-unfit': { invariant: string; problem: string };
   /** The invariant needs an optional field that no node reported. */
   'field-unreported': { invariant: string; field: string };
   'rule-doubt': RuleDoubt;

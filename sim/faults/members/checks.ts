@@ -14,11 +14,10 @@ export function isClusterCheck(id: string): boolean {
   return id === CLUSTER_PROGRESS || id === PROGRESS_AFTER_LIES;
 }
 
-/** Whether the test names one of the checks. */
-export function namesMemberProgress({ config }: World): boolean {
+export function hasMemberCheck({ config }: World): boolean {
   return config.invariants.some(({ id }) => isMemberCheck(id));
 }
 
-export function namesProgressAfterLies({ config }: World): boolean {
+export function checksProgressAfterLies({ config }: World): boolean {
   return config.invariants.some(({ id }) => id === PROGRESS_AFTER_LIES);
 }

@@ -1,10 +1,18 @@
 /** When and where a class gets the commands that test its progress. */
-import { isAwaited, run, takeSteps, type Limits, type World } from '../../engine/index.ts';
+import {
+  isAwaited,
+  run,
+  takeSteps,
+  type Limits,
+  type Monitor,
+  type World,
+} from '../../engine/index.ts';
 import type { RequestFault } from '../fault.ts';
 import { resolveNodes } from '../nodes.ts';
 import { lastProbeIn, probe } from '../progress.ts';
 import { isClusterCheck, isMemberCheck } from './checks.ts';
 import { fieldOf, hasLog } from './goal.ts';
+import { MOST_EVENTS_OF_WAIT } from './patience.ts';
 
 /**
  * The time after each command, in units. Most clusters need only the first few. A command may be
@@ -14,8 +22,8 @@ export const WAITS: readonly number[] = [0.2, 0.2, 0.2, 0.4, 1, 2, 2, 2, 4, 4, 4
 
 const LEAST_UNIT_US = 1_000_000;
 const ROUND_TRIPS_PER_UNIT = 5;
-/** Far more events than a small cluster has until the deadline. */
-const MOST_EVENTS = 30_000;
+/** Far more events than a small cluster has until the usual deadline, and those of a later one. */
+const MOST_EVENTS = 20_000 + MOST_EVENTS_OF_WAIT;
 /** While a PBFT stalls, each replica may repeat every waiting command and vote to all others. */
 const MOST_EVENTS_OF_PBFT = 200_000;
 /** The number of events between two looks at the monitor. */
@@ -40,16 +48,34 @@ export interface SentCommand {
   readonly waitUs: number;
 }
 
+/** The monitor of a check, as the sender of its commands sees it. */
+export interface Paced extends Monitor {
+  /** The wait after a command beyond those of `WAITS`, in microseconds. 0 if it wants none. */
+  readonly overtimeUs: number;
+  /** It has no answer, and further commands would bring none. */
+  readonly hasGivenUp: boolean;
+}
+
 /** The commands until the check has an answer. Each depends on the state after the last wait. */
 export function* commandsFor(world: World, isDone = hasAnswer): Generator<SentCommand, void> {
   if (!Number.isFinite(unitUs(world))) return;
-  for (let number = 0; number < WAITS.length && isGoingOn(world, isDone); number++) {
-    yield { request: requestFor(world, number), waitUs: waitUs(world, number) };
+  for (let number = 0; isGoingOn(world, isDone); number++) {
+    const overtimes = waitingIn(world).map(({ overtimeUs }) => overtimeUs);
+    const us = number < WAITS.length ? waitUs(world, number) : Math.max(0, ...overtimes);
+    if (us === 0) return;
+    yield { request: requestFor(world, number), waitUs: us };
   }
 }
 
+function waitingIn(world: World): Paced[] {
+  return world.watchers
+    .filter(({ id }) => isMemberCheck(id) && isAwaited(world, id))
+    .map(({ monitor }) => monitor as Paced)
+    .filter(({ hasGivenUp }) => !hasGivenUp);
+}
+
 function hasAnswer(world: World): boolean {
-  return !world.watchers.some(({ id }) => isMemberCheck(id) && isAwaited(world, id));
+  return waitingIn(world).length === 0;
 }
 
 function isGoingOn(world: World, isDone: typeof hasAnswer): boolean {

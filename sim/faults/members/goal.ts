@@ -21,15 +21,16 @@ export function hasLog(world: World): boolean {
   return world.nodes.some(({ index }) => (observe(world, index)?.log ?? null) !== null);
 }
 
+/** A Raft that so far only elects a leader has nothing to decide. */
+export function hasOnlyElected(world: World): boolean {
+  const seen = world.nodes.flatMap(({ index }) => observe(world, index) ?? []);
+  return seen.some(({ leads }) => leads) && seen.every(({ log }) => log?.lastIndex === 0);
+}
+
 /** The goal once `receiver` has got a command. Any of the commands so far may reach it. */
-export function goalAfterCommand(
-  world: World,
-  receiver: number,
-  earlier: Goal | null,
-  isNamed: boolean,
-): Goal {
+export function goalAfterCommand(world: World, receiver: number, earlier: Goal | null): Goal {
   // Clients go on during the check, so their puts may be new.
-  const skipsOlderPuts = isNamed && world.clients.length === 0;
+  const skipsOlderPuts = world.clients.length === 0;
   if (!hasLog(world)) return earlier ?? { old: allPositions(world), skipsOlderPuts };
   const last = Math.max(highestDecided(world), observe(world, receiver)?.log?.lastIndex ?? 0);
   return earlier !== null && 'index' in earlier && earlier.index <= last

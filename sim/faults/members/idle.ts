@@ -9,7 +9,8 @@ import { observe, resolveNodes } from '../nodes.ts';
 import { showsDecisions } from '../progress.ts';
 import { unitUs } from './commands.ts';
 import { hasLog, reachOf } from './goal.ts';
-import { factOf, foremostIn, runningMembers } from './standing.ts';
+import { patienceUs, type Since } from './patience.ts';
+import { factOf, foremostIn, runningIn, runningMembers } from './standing.ts';
 
 export const IDLE_PROGRESS = 'liveness/idle-members-catch-up';
 
@@ -26,7 +27,7 @@ export const idleMembersCatchUp: Invariant = {
   create: () => new IdleMembers(true),
 };
 
-/** The monitor for a test that has not named the check. A member that stays behind only warns. */
+/** For code whose members may rightly learn late. One that stays behind is only told. */
 export function unaskedIdleMonitor({ config }: World): Monitor {
   return new IdleMembers(stopsAt(config, IDLE_LAG, IDLE_PROGRESS));
 }
@@ -34,6 +35,11 @@ export function unaskedIdleMonitor({ config }: World): Monitor {
 /** How long a member may stay behind without coming closer, in microseconds. */
 export function idleDeadlineUs(world: World): number {
   return UNITS * unitUs(world);
+}
+
+/** The same, or more for nodes with long timers. Infinity if no check can wait for those. */
+export function idlePatienceUs(world: World, since: Since): number {
+  return Math.max(idleDeadlineUs(world), patienceUs(world, runningIn(world), since, UNITS));
 }
 
 /** Members are compared with the leader, or without a log with the node that knows most. */
@@ -66,6 +72,7 @@ class IdleMembers implements Monitor {
   private struck: World['struck'] = null;
   private lastFaultAt = -1;
   private lookedAt = 0;
+  private calmSince: Since = { at: 0, event: 0 };
   /** The node that members are compared with, its epoch, and how far it had got at first. */
   private mark: (Pick<Lag, 'reach' | 'since'> & { node: number; epoch: number }) | null = null;
   /** By member. Replaced, never mutated, because forks share it. */
@@ -93,7 +100,12 @@ class IdleMembers implements Monitor {
     this.follow(world, laggingMembers(world, node, isLoaded ? this.mark.reach : undefined), since);
     const deadlineUs = idleDeadlineUs(world);
     const stuck = [...this.lags].find(([, lag]) => world.now - lag.since > deadlineUs);
-    if (stuck !== undefined) return this.report(world, node, stuck[0], deadlineUs);
+    if (stuck !== undefined) {
+      const allowedUs = idlePatienceUs(world, this.calmSince);
+      return world.now - stuck[1].since > allowedUs
+        ? this.report(world, node, stuck[0], allowedUs)
+        : null;
+    }
     const hasWaited = world.now - this.mark.since > deadlineUs;
     this.judged = this.lags.size === 0 && (isLoaded || hasWaited || isSettled(world, node));
     return null;
@@ -107,7 +119,8 @@ class IdleMembers implements Monitor {
     return Object.assign(new IdleMembers(this.fails), this);
   }
 
-  private beginAnew({ struck, lastFaultAt }: World): void {
+  private beginAnew({ struck, lastFaultAt, now, eventIndex }: World): void {
+    this.calmSince = { at: now, event: eventIndex };
     this.struck = struck;
     this.lastFaultAt = lastFaultAt;
     this.judged = false;

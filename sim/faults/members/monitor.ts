@@ -1,25 +1,30 @@
 /** Bounded liveness of a class: after the faults, its members decide a new command. */
-import type { Fact, FaultAction, Finding, Invariant, Monitor, World } from '../../engine/index.ts';
-import type { RunFact } from '../../engine/index.ts';
+import { isUnnamed, noteOutcome, STALLED, UnderSearch } from '../../engine/index.ts';
+import type { Fact, FaultAction, Finding, Invariant, RunFact, World } from '../../engine/index.ts';
 import { decidersOf } from '../electorate.ts';
 import type { Fault } from '../fault.ts';
 import { observe, resolveNodes } from '../nodes.ts';
 import { excuseIn } from '../owed.ts';
 import { isProbe } from '../progress.ts';
-import { isBackingOff, viewsIn, type Views } from './backoff.ts';
-import { CLUSTER_PROGRESS, MEMBER_PROGRESS, namesMemberProgress } from './checks.ts';
-import { PROGRESS_AFTER_LIES } from './checks.ts';
-import { WAITS, waitUs } from './commands.ts';
+import { CLUSTER_PROGRESS, isMemberCheck, MEMBER_PROGRESS, PROGRESS_AFTER_LIES } from './checks.ts';
+import { unitUs, WAITS, waitUs, type Paced } from './commands.ts';
 import { goalAfterCommand, goalAtDeadline, hasReached, holeOf, sharedHole } from './goal.ts';
-import type { Goal } from './goal.ts';
+import { hasLog, hasOnlyElected, type Goal } from './goal.ts';
+import { affordableUs, patienceUs, timersOf, type Since } from './patience.ts';
 import { decidedBy, factOf, foremostIn, runningIn, runningMembers } from './standing.ts';
 
-/** The key of the failure in which a committed entry never reaches a voter's log. */
-export const LOG_STAYS_BEHIND = 'a log stays behind';
+const NO_PROGRESS = 'no progress';
+
+/** The deadline, in timeouts. `WAITS` adds up to about as many units. */
+const TIMEOUTS = 20;
+/** A Raft whose leader has appended none of this many commands only elects. */
+const COMMANDS_OF_ELECTION = 6;
+/** From this view on, a doubled timeout outlasts the last two waits of the check. */
+const SLOW_VIEW = 4;
 
 const MAY_WAIT: Fact = {
   text:
-    'a replica of PBFT rightly waits if it has left its view alone or doubled its timeout; ' +
+    'a replica of PBFT rightly waits if it has left its view alone; ' +
     `to allow that, name ${CLUSTER_PROGRESS} in place of this check`,
 };
 
@@ -58,20 +63,23 @@ export function stallSoFar(world: World, id: string): string | null {
 }
 
 /** Only the commands of `sendCommands` start it. A saved failure has them in its schedule. */
-class MemberProgress implements Monitor {
+class MemberProgress implements Paced {
   judged = false;
+  hasGivenUp = false;
+  overtimeUs = 0;
   private lastFault: FaultAction | null = null;
   private lastFaultAt = 0;
-  /** The commands since the last fault, the time of the first, and the end of the latest wait. */
+  /** The commands since the last fault, the moment of the first, and the end of the latest wait. */
   private commands = 0;
-  private since = 0;
+  private since: Since = { at: 0, event: 0 };
   private waitsUntil = 0;
   private goal: Goal | null = null;
   /** By node: how far it had decided at the latest command. */
   private decided: readonly number[] = [];
   private hasAcceptedOneDecision = false;
-  private viewsAtCommands: readonly Views[] = [];
-  /** Some members may stay behind, and timeouts may have grown. */
+  /** The latest view at the first command. */
+  private firstView = 0;
+  /** Some members may stay behind, as those of PBFT do. */
   private readonly allowsWaiting: boolean;
   private readonly awaited: typeof lateMembers;
 
@@ -85,7 +93,7 @@ class MemberProgress implements Monitor {
       this.afterFault(world);
     }
     const { goal } = this;
-    if (this.judged) return null;
+    if (this.judged || this.hasGivenUp) return null;
     if (goal !== null && hasReached(world, node, goal)) {
       this.judged = this.awaited(world, goal).length === 0;
     }
@@ -93,7 +101,10 @@ class MemberProgress implements Monitor {
   }
 
   atStop(world: World): Finding | null {
-    if (this.judged || this.commands < WAITS.length || world.now < this.waitsUntil) return null;
+    if (this.judged || this.hasGivenUp || world.now < this.waitsUntil) return null;
+    this.hasGivenUp = this.commands >= COMMANDS_OF_ELECTION && hasOnlyElected(world);
+    if (this.hasGivenUp || this.commands < WAITS.length) return null;
+    this.overtimeUs = 0;
     // A run that ends with skipped time has a last fault without an event.
     if (world.lastFaultAt !== this.lastFaultAt) return null;
     if (world.faultsPending > 0 || excuseIn(world)?.kind === 'nodes-down') return null;
@@ -101,27 +112,11 @@ class MemberProgress implements Monitor {
     const late = this.awaited(world, goal);
     const [stuck] = this.awaited(world, goal, (node) => this.isCatchingUp(world, node, goal));
     if (late.length > 0 && (stuck === undefined || hasUnknownMembers(world))) return null;
-    const isSlow = late.length > 0 && isBackingOff(world, this.viewsAtCommands);
-    if (isSlow && this.allowsWaiting) return null;
+    if (stuck !== undefined)
+      return this.needsMoreTime(world) ? null : this.stall(world, stuck, goal);
     this.judged = true;
-    if (stuck === undefined) {
-      this.hasAcceptedOneDecision ||= 'old' in goal && goal !== this.goal;
-      return null;
-    }
-    const { key, text } = stallOf(world, stuck, goal);
-    const hole = sharedHole(world, stuck);
-    const lack = hole === undefined ? '' : `; all running nodes lack position ${hole}`;
-    const message = `${text} in ${(this.waitsUntil - this.since) / 1000} ms without faults${lack}`;
-    const facts = world.nodes.map(({ index }) => factOf(world, index));
-    if (
-      'old' in goal &&
-      mayBePbft(world, stuck) &&
-      (isSlow || lateUnlessEnough(world, goal).length === 0)
-    )
-      facts.push(MAY_WAIT);
-    if ('old' in goal && key === 'no progress' && mayLackQuorum(world))
-      facts.push(ASSUMES_MAJORITY);
-    return { message, key, facts };
+    this.hasAcceptedOneDecision ||= 'old' in goal && goal !== this.goal;
+    return null;
   }
 
   keySoFar(world: World): string | null {
@@ -139,6 +134,48 @@ class MemberProgress implements Monitor {
     return Object.assign(new MemberProgress(this.allowsWaiting), this);
   }
 
+  private needsMoreTime(world: World): boolean {
+    const neededUs = isEndOfSchedule(world) ? 0 : this.neededUs(world);
+    if (neededUs <= Math.max(TIMEOUTS * unitUs(world), world.now - this.since.at)) return false;
+    if (neededUs === Infinity) this.hasGivenUp = true;
+    else this.overtimeUs = 1000 * Math.ceil(neededUs / TIMEOUTS / 1000);
+    return true;
+  }
+
+  /** The time since the first command that the timeouts of the nodes may take. */
+  private neededUs(world: World): number {
+    // PBFT is past its f faulty primaries after f + 1 views.
+    const views = this.allowsWaiting ? Math.floor((world.nodes.length - 1) / 3) + 1 : TIMEOUTS;
+    const waiting = runningIn(world).filter(
+      (node) => viewOf(world, node) <= this.firstView + views,
+    );
+    const ofTimers = patienceUs(world, waiting, this.since, TIMEOUTS);
+    // A class may count a timeout in ticks, or compare it with the clock at each. It has then
+    // backed off at most by the time that the run has lasted.
+    const mayCount = timersOf(world, waiting).some((one) => this.allowsWaiting || one.isRoutine);
+    if (!mayCount || this.firstView < SLOW_VIEW) return ofTimers;
+    return Math.max(ofTimers, Math.min(TIMEOUTS * this.since.at, affordableUs(world, this.since)));
+  }
+
+  private stall(world: World, stuck: number, goal: Goal): Finding | null {
+    const { key, text } = stallOf(world, stuck, goal);
+    if (key !== NO_PROGRESS && !this.allowsWaiting && mayStayBehind(world)) {
+      noteOutcome(world, { invariant: MEMBER_PROGRESS, outcome: 'stalled', cause: 'unasked' });
+      world.excused = [...(world.excused ?? []), MEMBER_PROGRESS];
+      return null;
+    }
+    this.judged = true;
+    const hole = sharedHole(world, stuck);
+    const lack = hole === undefined ? '' : `; all running nodes lack position ${hole}`;
+    const ms = (this.waitsUntil - this.since.at) / 1000;
+    const message = `${text} in ${ms} ms without faults${lack}`;
+    const facts = world.nodes.map(({ index }) => factOf(world, index));
+    if ('old' in goal && mayBePbft(world, stuck) && lateUnlessEnough(world, goal).length === 0)
+      facts.push(MAY_WAIT);
+    if ('old' in goal && key === NO_PROGRESS && mayLackQuorum(world)) facts.push(ASSUMES_MAJORITY);
+    return { message, key, facts };
+  }
+
   private isCatchingUp(world: World, node: number, goal: Goal): boolean {
     return !hasReached(world, node, goal) && decidedBy(world, node) > (this.decided[node] ?? 0);
   }
@@ -151,22 +188,46 @@ class MemberProgress implements Monitor {
     const isCommand = fault?.kind === 'request' && isProbe(fault);
     if (!isCommand || world.withheldAt === world.now) {
       this.commands = 0;
-      this.viewsAtCommands = [];
+      this.hasGivenUp = false;
+      this.overtimeUs = 0;
     }
     if (!isCommand) {
       this.goal = null;
       this.judged = false;
       return;
     }
-    if (this.commands === 0) this.since = world.now;
-    else if (world.now < this.waitsUntil) return;
-    this.waitsUntil = world.now + waitUs(world, this.commands++);
+    if (this.commands === 0) {
+      this.since = { at: world.now, event: world.eventIndex };
+      this.firstView = Math.max(0, ...runningIn(world).map((node) => viewOf(world, node)));
+    } else if (world.now < this.waitsUntil) return;
+    this.waitsUntil = world.now + (waitUs(world, this.commands++) || this.overtimeUs);
     this.decided = world.nodes.map(({ index }) => decidedBy(world, index));
-    this.viewsAtCommands = [...this.viewsAtCommands, viewsIn(world)];
     const [receiver] = resolveNodes(world, [fault.node]);
     if (receiver === undefined) return;
-    this.goal = goalAfterCommand(world, receiver, this.goal, namesMemberProgress(world));
+    this.goal = goalAfterCommand(world, receiver, this.goal);
   }
+}
+
+function viewOf(world: World, node: number): number {
+  return observe(world, node)?.epoch ?? 0;
+}
+
+/** A schedule that sends the commands itself says by its duration how long they may take. */
+function isEndOfSchedule(world: World): boolean {
+  const { lastsUs = Infinity, named = [] } = world.config;
+  const leftUs = lastsUs - world.now;
+  return (
+    [...named].some(isMemberCheck) &&
+    !(world.director instanceof UnderSearch) &&
+    leftUs >= 0 &&
+    leftUs <= unitUs(world)
+  );
+}
+
+/** A Paxos may have members that never learn. Whether this one does, only its author can say. */
+function mayStayBehind(world: World): boolean {
+  const isAsked = !isUnnamed(world, MEMBER_PROGRESS) || world.config.stopsAtWarning === STALLED;
+  return !isAsked && !hasLog(world);
 }
 
 /** PBFT needs four nodes, and a quorum of two thirds. */
@@ -178,7 +239,10 @@ function mayBePbft(world: World, node: number): boolean {
 /** Whether some nodes are down, and the class does not say how many it needs. */
 function mayLackQuorum(world: World): boolean {
   const running = runningIn(world);
-  const isUnstated = running.every((node) => observe(world, node)?.quorum === undefined);
+  const isUnstated = running.every((node) => {
+    const seen = observe(world, node);
+    return (seen?.quorum ?? seen?.electorates) === undefined;
+  });
   return isUnstated && running.length < world.nodes.length;
 }
 
@@ -216,7 +280,7 @@ function stallOf(world: World, node: number, goal: Goal): { key: string; text: s
   const ahead = running.find((other) => hasReached(world, other, goal));
   if (ahead === undefined) {
     const names = running.map((one) => nodeIds[one]).join(', ');
-    return { key: 'no progress', text: `no running node (${names}) decides a new command` };
+    return { key: NO_PROGRESS, text: `no running node (${names}) decides a new command` };
   }
   const name = nodeIds[node];
   if (hasReached(world, node, goal)) {
@@ -226,6 +290,6 @@ function stallOf(world: World, node: number, goal: Goal): { key: string; text: s
   }
   const but = `${nodeIds[ahead]} decides a new command, but ${name}`;
   return 'index' in goal && (observe(world, node)?.log?.lastIndex ?? 0) < goal.index
-    ? { key: LOG_STAYS_BEHIND, text: `${but} does not get it into its log` }
+    ? { key: 'a log stays behind', text: `${but} does not get it into its log` }
     : { key: 'a member stays behind', text: `${but} does not` };
 }

@@ -3,9 +3,8 @@
  * for another invariant, it is repeated with only that invariant.
  */
 import { historyOf, type ClientHistory } from '../../history/index.ts';
-import { voting } from '../../../invariants/index.ts';
 import { aside, handlersDoNotThrow } from '../../engine/index.ts';
-import { MEMBER_PROGRESS, PROGRESS } from '../../faults/index.ts';
+import { PROGRESS } from '../../faults/index.ts';
 import { perSubject, tryChanged, type Subject } from '../../load/run/index.ts';
 import { described, type Reason } from '../../reasons/index.ts';
 import { checkingOnly, goingPast, warningsIn } from '../../pipeline/index.ts';
@@ -128,10 +127,7 @@ function followToEnd<T extends Run>(first: T, invariant: string): T | null {
     const ending = run.violation.invariant;
     if (ending === invariant) return run;
     // A strategy reports a lack of progress by itself, once its run is over.
-    const isOfProgress = ending === PROGRESS || ending === MEMBER_PROGRESS;
-    if (isOfProgress && !checkedIn(run.subject).includes(ending)) {
-      return ending === MEMBER_PROGRESS && invariant === 'raft/liveness' ? run : null;
-    }
+    if (ending === PROGRESS && !checkedIn(run.subject).includes(ending)) return null;
     run = onwardFrom(run, ending, invariant);
     // Only generated runs count as evidence; the candidates of a shrink do not.
     if (run === null && invariant !== handlersDoNotThrow.id) {
@@ -176,9 +172,7 @@ const checking = perSubject((subject, invariant: string) => {
 
 const checkedIn = perSubject((subject): string[] => {
   const { invariants } = subject.prepare('0').world;
-  // Unless the scenario names it, the check of votes only warns.
-  const failing = invariants.filter(({ id, isOnDemand }) => id !== voting.id || !isOnDemand);
-  return [...failing, handlersDoNotThrow].map(({ id }) => id);
+  return [...invariants, handlersDoNotThrow].map(({ id }) => id);
 });
 
 /** A run that no arbitrary has made can only warn that the invariant is not checked. */

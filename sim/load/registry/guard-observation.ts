@@ -15,7 +15,9 @@ export function observationOf(module: string, found: unknown): Observation {
   ) {
     const server = readRaftState(found as Readonly<Record<string, unknown>>);
     if (typeof server === 'string') throw new Error(server);
-    return server;
+    if (!('appliedData' in found)) return server;
+    const { lastApplied, appliedData } = found as Readonly<Record<string, unknown>>;
+    return Object.assign(server, { lastApplied, appliedData });
   }
   const seen = withDefaults(found);
   expectNumber('epoch', seen.epoch);

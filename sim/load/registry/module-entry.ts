@@ -13,8 +13,14 @@ import {
 import { guardedEntry, guardedProtocol } from './guard.ts';
 import { guardedInvariants } from './guard-invariants.ts';
 import type { Module } from './load-module.ts';
+import { withChecksOfFields, withChecksOfVotes } from './own-checks.ts';
+import {
+  checksOfClass,
+  checksOfFields,
+  checksOfProtocol,
+  firstObservations,
+} from './own-defaults.ts';
 import { observesRaft, withRaft } from './own-raft.ts';
-import { withVoting } from './own-voting.ts';
 import { plainInvariants } from '../../rules/index.ts';
 
 /** Converts a module's exports to a catalogue entry, or returns an error message. */
@@ -26,7 +32,7 @@ export function entryOf(name: string, module: Module, known: Catalogue): Protoco
     const missing = lacking(entry, entryParts);
     if (missing !== null) return `the "entry" of the module ${name} has no ${missing}`;
     const guarded = guardedEntry(name, { ...(entry as unknown as ProtocolEntry), name });
-    return withVoting(withRaft(guarded, false));
+    return withChecks(guarded, false);
   }
   if (isObject(protocol) && 'onMessage' in protocol && 'start' in protocol) {
     const missing = lacking(protocol, protocolParts);
@@ -34,9 +40,15 @@ export function entryOf(name: string, module: Module, known: Catalogue): Protoco
     const own = wrap(name, guardedProtocol(name, protocol as unknown as AnyProtocol), module);
     if (typeof own === 'string') return own;
     const whole = 'defaultOptions' in module ? own : inheriting(own, known);
-    return withVoting(withRaft(whole, observesRaft(protocol as unknown as AnyProtocol)));
+    return withChecks(whole, observesRaft(protocol as unknown as AnyProtocol));
   }
   return `the module ${name} exports neither "protocol" (a Protocol) nor "entry" (a ProtocolEntry)`;
+}
+
+function withChecks(own: ProtocolEntry, isRaft: boolean): ProtocolEntry {
+  const startOf = firstObservations(own);
+  const entry = withChecksOfFields(withRaft(own, isRaft, startOf));
+  return { ...entry, observedChecks: (wanted) => checksOfProtocol(wanted, entry, startOf) };
 }
 
 /** With one of these, a scenario has something to check besides the invariants of its class. */
@@ -61,16 +73,22 @@ export function classEntry(
   given: Module = {},
 ): ProtocolEntry | string {
   try {
-    const loaded = load({ name, path, ...startIn(scenario) });
-    const { protocol, exported, fields, invariants, unpromised, searchRequests, voters } = loaded;
+    const start = startIn(scenario);
+    const loaded = load({ name, path, ...start });
+    const { protocol, exported, seen, invariants, unpromised, searchRequests, voters } = loaded;
     const own = wrap(name, protocol, { ...exported, ...given });
     if (typeof own === 'string') return own;
     const kept = invariants.filter(({ id }) => !own.invariants.some((one) => one.id === id));
     const all = [...kept, ...own.invariants];
     const hasChecks = isObject(scenario) && CHECK_KEYS.some((key) => scenario[key] !== undefined);
-    if (all.length === 0 && !hasChecks && !('invariants' in exported)) {
+    if (
+      all.length + checksOfFields(seen).length === 0 &&
+      !hasChecks &&
+      !('invariants' in exported)
+    ) {
+      const fields = Object.keys(seen).join(', ');
       return (
-        `nothing to check: observe of ${name} returns { ${fields.join(', ')} }. Return ` +
+        `nothing to check: observe of ${name} returns { ${fields} }. Return ` +
         '{ role, term, commitIndex, log }, { role, term } or { decisions }, export `invariants`, ' +
         'or add a workload'
       );
@@ -82,8 +100,9 @@ export function classEntry(
       unpromised,
       searchRequests,
       nodeKind: classKind,
+      observedChecks: (wanted) => checksOfClass(wanted, entry, seen, start.nodes),
     };
-    return withVoting(entry, { ...voters, fields: () => fields });
+    return withChecksOfVotes(entry, voters);
   } catch (error) {
     if (isSimulatorBug(error) || !(error instanceof Error)) throw error;
     if (error.name === 'ModuleError') return error.message;

@@ -1,6 +1,7 @@
 /** What a scenario must have before its runs can show a mutant or an option. */
 import { clientsAreServed, coreMakesProgress } from '../../faults/index.ts';
 import {
+  checksOnlyListed,
   chosenIds,
   countsEffects,
   DEFAULT_CLIENTS,
@@ -56,9 +57,9 @@ const LOAD = {
 /** The keys that a mutant's row asks for. */
 export function keysFor({ needs, violates, script }: MutantEntry, entry: ProtocolEntry): Keys {
   const needsClients = needs.includes('clients') || violates.some(isOfHistory);
-  const onRequest = (entry.unpromised ?? []).filter(({ id }) => violates.includes(id));
+  const isFurther = entry.unpromised?.some(({ id }) => violates.includes(id)) === true;
   // Convergence is checked only after the clients have finished. Starvation needs busy ones.
-  const mustFinish = needs.includes('quiescence') || onRequest.some((one) => !one.isAddition);
+  const mustFinish = needs.includes('quiescence');
   const workload = {
     clients: Math.max(CLIENTS, script?.clients ?? 0),
     operations: entry.operations ?? operationsNeeded(needs) ?? operationsFor(violates),
@@ -79,9 +80,7 @@ export function keysFor({ needs, violates, script }: MutantEntry, entry: Protoco
       ? { network_assumptions: { byzantine: [byzantineNodeFor(needs)] } }
       : {}),
     // Invariants that the protocol does not always guarantee must be requested explicitly.
-    ...(onRequest.length > 0 || violates.includes(clientsAreServed.id)
-      ? { invariants: [...violates] }
-      : {}),
+    ...(isFurther || violates.includes(clientsAreServed.id) ? { invariants: [...violates] } : {}),
   };
 }
 
@@ -147,11 +146,11 @@ function missingInvariants(
   entry: ProtocolEntry,
 ): string[] {
   // A test that chooses its checks may look for a later harm of the bug, which no row lists.
-  const hasChosen = scenario.invariants !== undefined || scenario.skip !== undefined;
+  const hasChosen = checksOnlyListed(scenario) || scenario.skip !== undefined;
   if (hasChosen && !violates.every(isOfHistory)) return [];
   const chosen = chosenIds(scenario, entry, catalogue);
   const known = knownInvariants(entry, catalogue).map(({ id }) => id);
-  const addsProgress = entry.promisesProgress === true && scenario.invariants === undefined;
+  const addsProgress = entry.promisesProgress === true && !checksOnlyListed(scenario);
   // A violation that no scenario can name, such as an exception, is always reported.
   const isChecked = (id: string): boolean =>
     chosen.includes(id) || !known.includes(id) || (addsProgress && id === coreMakesProgress.id);

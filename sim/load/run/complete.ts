@@ -1,13 +1,17 @@
 /** Writes out what a user's file leaves to Schism: the protocol, clients, the end of the run. */
 import { contextIn, scenarioFor, type Context } from '../../advisor/index.ts';
 import { isMapping, LONGEST_US } from '../../engine/index.ts';
+import { PROGRESS_AFTER_LIES } from '../../faults/index.ts';
 import { duration } from '../../support/values/index.ts';
 import { checkSource, Draft, impliedEdits, SLOWEST_MS, writeInline } from '../../scenario/index.ts';
+import { hasRandomByzantineFaults, setting } from '../../scenario/index.ts';
 import type {
   Advised,
+  Edit,
   LoadOptions,
   Mapping,
   Problem,
+  ProtocolEntry,
   Scenario,
   Source,
 } from '../../scenario/index.ts';
@@ -112,7 +116,20 @@ function withImplied(
         ...advised,
       })
     : [];
-  return draft.with(edits);
+  const lies = entry && options.isForRun !== true ? liesOfSearch(loaded.scenario, entry) : [];
+  return draft.with([...edits, ...lies]);
+}
+
+/** The check of progress after lies needs them to end, which lies at random times never do. */
+function liesOfSearch(scenario: Scenario, entry: ProtocolEntry): Edit[] {
+  const { faults, random_faults: random, network_assumptions: network } = scenario;
+  if (!hasRandomByzantineFaults(scenario) || faults.length > 0 || random !== undefined) return [];
+  const searched = {
+    ...scenario,
+    network_assumptions: { ...network, random_lies: false as const },
+  };
+  const isChecked = entry.observedChecks?.(searched).further.includes(PROGRESS_AFTER_LIES);
+  return isChecked ? setting({ random_lies: false }, 'network_assumptions') : [];
 }
 
 /** The protocol for the first line of a report. */

@@ -1,9 +1,8 @@
-/** Whether a test gets the parts of a search that aim at deep bugs: the read probe and outages. */
-import { wantsViolation } from '../../evidence/index.ts';
-import { PROGRESS_AFTER_LIES } from '../../faults/index.ts';
+/** Whether a test gets the parts of a search that aim at deep bugs: the read probe and faults. */
+import type { ExtraFault } from '../../faults/index.ts';
 import { catalogue as builtIns } from '../../load/registry/index.ts';
 import { draftOf, type Subject } from '../../load/run/index.ts';
-import { expectationOf, nodeKindOf } from '../../scenario/index.ts';
+import { classKind, mayLie, nodeKindOf } from '../../scenario/index.ts';
 import { LINEARIZABLE, LONG_OUTAGE_US, type AboutWorld } from '../../search/index.ts';
 
 /**
@@ -21,27 +20,38 @@ export function probesReads(subject: Subject, seed: string): boolean {
   return !expectsOther && world.invariants.some(({ id }) => id === LINEARIZABLE);
 }
 
-/** A user's code gets them only on request, because a right backoff may outlast the deadline. */
-export function totalOutagesOf({ scenario, catalogue }: Subject): AboutWorld['totalOutages'] {
+/** A user's protocol gets them on request, because a right backoff may outlast its deadline. */
+export function totalOutagesOf(subject: Subject): AboutWorld['totalOutages'] {
+  const { scenario, catalogue } = subject;
   if (scenario.programs !== undefined) return undefined;
-  const { total_outages: stated, protocol } = scenario;
+  const { total_outages: stated, protocol, network_assumptions: network } = scenario;
   if (stated !== undefined) return stated ? 'asked' : undefined;
+  if (hasFaultsOfClass(subject) && !mayLie(network)) return 'asked';
   const isBuiltIn = catalogue.protocols.get(protocol) === builtIns.protocols.get(protocol);
   return isBuiltIn ? 'default' : undefined;
 }
 
-export function outlivesSessions({ scenario, catalogue }: Subject): boolean {
-  return catalogue.protocols.get(scenario.protocol)?.outlivesSessions === true;
+export function extraFaultsOf(subject: Subject): ExtraFault[] {
+  const { extra_faults: stated = [], programs } = subject.scenario;
+  if (programs !== undefined) return [];
+  return hasFaultsOfClass(subject) ? [...new Set([...stated, 'cut-broadcast' as const])] : stated;
 }
 
-/**
- * Whether a violation after such a lie fails the test, or only warns; the lies are the same. A
- * class with cryptography in plain JavaScript may be right although one breaks it.
- */
-export function trustsBorrowedLies({ scenario }: Subject): boolean {
-  const { strict, invariants = [] } = scenario;
-  if (wantsViolation(expectationOf(scenario))) return true;
-  return strict === true || invariants.includes(PROGRESS_AFTER_LIES);
+/** A class gets outages and cut broadcasts, unless its test says which faults it tolerates. */
+function hasFaultsOfClass(subject: Subject): boolean {
+  const {
+    faults,
+    schedule,
+    random_faults: random,
+    allowed_faults: model,
+    bounds,
+  } = subject.scenario;
+  const isStated = faults.length + schedule.length > 0 || (random ?? model ?? bounds) !== undefined;
+  return nodeKindOf(subject) === classKind && !isStated;
+}
+
+export function outlivesSessions({ scenario, catalogue }: Subject): boolean {
+  return catalogue.protocols.get(scenario.protocol)?.outlivesSessions === true;
 }
 
 export function isLengthStated(subject: Subject): boolean {

@@ -70,7 +70,7 @@ export async function exhaust(
 }
 
 function asRun({ subject, seed }: Target, schedule: readonly unknown[]): ShrunkFailure | null {
-  const edits = setting({ schedule, after_schedule: 'stop', expect: 'violates' });
+  const edits = setting({ schedule, after_schedule: 'stop' });
   const unused = removing('faults', 'random_faults', 'shows');
   const scheduled = tryChanged(subject, [...unused, ...edits]);
   if (scheduled === null) return null;

@@ -6,7 +6,7 @@
 import { setAside, aside, isEventual, unlessKnown, type Violation } from '../../engine/index.ts';
 import { subjectOf, tryChanged, type Subject } from '../../load/run/index.ts';
 import type { WrongStep } from '../../report/index.ts';
-import { mayLie, removing, setting } from '../../scenario/index.ts';
+import { checksOnlyListed, mayLie, removing, setting } from '../../scenario/index.ts';
 import { BLOCK, type Found, type IsWanted } from '../../search/index.ts';
 import { followPrepared, type Trace } from '../../trace/index.ts';
 import { onDemandWarningsIn, passableIn, pastWarnings, warningsIn } from './early-warnings.ts';
@@ -52,7 +52,7 @@ export function looksForHarm(subject: Subject, { violation }: Found): boolean {
   if (violation.isImpossibleStart || harmIn(subject)(violation)) return false;
   const isNamed = warningsIn(subject).includes(violation.invariant)
     ? !passableIn(subject).includes(violation.invariant)
-    : subject.scenario.invariants !== undefined;
+    : checksOnlyListed(subject.scenario);
   return !isNamed && pastWarnings(subject) !== null;
 }
 
@@ -133,8 +133,11 @@ export function firstWrongStep(trace: Trace, ran: Subject, written: Subject): Wr
   if (invariants.length === 0) return null;
   const recorded = subjectOf(scenario.text, ran.file, ran.catalogue);
   const watching = tryChanged(recorded, [
-    ...removing('expect', 'skip'),
-    ...setting({ invariants }),
+    ...removing('skip'),
+    ...setting({
+      invariants,
+      expect: Object.fromEntries(invariants.map((id) => [id, 'violates'])),
+    }),
   ]);
   if (watching === null) return null;
   const violation = aside(() => followPrepared(trace, watching.prepare(seed)).world.violation);

@@ -4,7 +4,7 @@
  */
 import { stepsAside, warningIdsIn, type Violation, type World } from '../../engine/index.ts';
 import { perSubject, tryChanged, type Subject } from '../../load/run/index.ts';
-import { nodeKindOf, setting } from '../../scenario/index.ts';
+import { checksOnlyListed, nodeKindOf, setting } from '../../scenario/index.ts';
 import { Rng, type SearchStrategy } from '../../search/index.ts';
 import type { Failure } from '../failure.ts';
 import { attacksAfter, type Effort } from './attacks.ts';
@@ -149,13 +149,16 @@ export class HarmSearch<Run extends EndedRun> {
 
 /** A scenario with mutants has its early warnings off, but they can still show where to attack. */
 const checkingSteps = perSubject((subject): Subject | null => {
-  const { protocol, mutants, invariants: named, skip = [] } = subject.scenario;
-  if (mutants.length === 0 || named !== undefined) return null;
+  const { protocol, mutants, invariants: named = [], skip = [] } = subject.scenario;
+  if (mutants.length === 0 || checksOnlyListed(subject.scenario)) return null;
   const invariants = (subject.catalogue.protocols.get(protocol)?.invariants ?? [])
     .filter((one) => one.isEarlyWarning && one.isOnDemand && !skip.includes(one.id))
     .map(({ id }) => id);
   if (invariants.length === 0) return null;
-  return tryChanged(subject, setting({ invariants, stop_at_warning: LOST_VOTE }));
+  return tryChanged(
+    subject,
+    setting({ invariants: [...named, ...invariants], stop_at_warning: LOST_VOTE }),
+  );
 });
 
 const stoppingAt = perSubject((subject, warning: string) =>

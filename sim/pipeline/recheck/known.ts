@@ -57,6 +57,24 @@ export function isSameFailure(
   return kind === undefined || matchesHidden(kind, legacyKindOf(violation));
 }
 
+/**
+ * The saved run had only the checks of a scenario that expects its violation. If another check has
+ * now ended that run, this is the subject without all such checks. Otherwise null.
+ */
+export function pastNewerCheck(
+  { subject, seed, invariant }: Regression,
+  ended: Violation,
+): Subject | null {
+  if (ended.invariant === invariant) return null;
+  const expecting = tryChanged(subject, setting({ expect: { [invariant]: 'violates' } }));
+  if (expecting === null) return null;
+  const idsIn = (one: Subject): string[] => one.prepare(seed).world.invariants.map(({ id }) => id);
+  const had = idsIn(expecting);
+  const others = idsIn(subject).filter((id) => !had.includes(id));
+  if (!others.includes(ended.invariant)) return null;
+  return tryChanged(subject, setting({ skip: [...(subject.scenario.skip ?? []), ...others] }));
+}
+
 /** `written` is the scenario of the trace. Null if the trace has no violation. */
 export function knownIn(trace: Trace, written: Subject): Regression | null {
   const violation = violationOf(trace);

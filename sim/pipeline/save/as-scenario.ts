@@ -18,7 +18,7 @@ import {
 } from '../failure.ts';
 import type { ShrunkFailure } from '../shrink/minimize.ts';
 import { isWithinModel, withPauses } from './pauses.ts';
-import { randomFaultsEnd } from '../../scenario/index.ts';
+import { randomFaultsEnd, showingOnly } from '../../scenario/index.ts';
 import { LONGEST_TEXT, removing, setting, writeEntry, type Edit } from '../../scenario/index.ts';
 import {
   faultText,
@@ -46,7 +46,6 @@ import {
 } from '../../trace/index.ts';
 import { begin } from './event-labels.ts';
 import { draftOf, tryChanged, type Subject } from '../../load/run/index.ts';
-import { skippingUnlisted } from '../narrowed.ts';
 import { readyWorld, variantEdits, variantWorld } from '../shrink/variants.ts';
 
 export interface Recording {
@@ -70,11 +69,8 @@ export function recordAsScenario({ failure, shrunk }: ShrunkFailure): Recording 
   }
   const untuned = withoutIdleTuning(subject, run, seed);
   // A schedule can skip time, so an invariant with a deadline may fail before this one.
-  const narrow = tryChanged(untuned, setting({ invariants: [violation.invariant] }));
-  return (
-    recordAsSchedule(untuned, run, seed) ??
-    (narrow && recordAsSchedule(skippingUnlisted(narrow), run, seed))
-  );
+  const narrow = tryChanged(untuned, showingOnly(violation.invariant));
+  return recordAsSchedule(untuned, run, seed) ?? (narrow && recordAsSchedule(narrow, run, seed));
 }
 
 /** The scenario keeps its `expect`, so it fails until the bug is fixed. */

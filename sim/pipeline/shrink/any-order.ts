@@ -4,7 +4,6 @@
  */
 import { FINAL_CHECK, isEventual } from '../../engine/index.ts';
 import { changed } from '../../load/run/index.ts';
-import { skippingUnlisted } from '../narrowed.ts';
 import { removing, setting } from '../../scenario/index.ts';
 import type { Failure } from '../failure.ts';
 import type { Shrunk } from '../../search/shrink/index.ts';
@@ -33,7 +32,7 @@ export function inAnyOrder(first: {
   // The other invariants may depend on time.
   const edits = setting({ slow_nodes: true, invariants: [violation.invariant] });
   const narrow = changed(subject, [...edits, ...removing('skip', 'expect')]);
-  const slow = { ...failure, subject: skippingUnlisted(narrow) };
+  const slow = { ...failure, subject: narrow };
   if (timeline !== undefined || first.shrunk === null) return slow;
   const { steps, variant } = first.shrunk;
   return { ...slow, steps, variant };

@@ -3,10 +3,9 @@ import { isEventual, timed, UnderSearch, World, type FaultAction } from '../../e
 import { familyOf, PROBE_US, PROBES, PROGRESS, type Fault } from '../../faults/index.ts';
 import { isMemberCheck } from '../../faults/index.ts';
 import { tryChanged, type Subject } from '../../load/run/index.ts';
-import { skippingUnlisted } from '../narrowed.ts';
 import { catalogue as builtIn } from '../../load/registry/index.ts';
 import { hasRandomByzantineFaults, nodeKindOf, removing, setting } from '../../scenario/index.ts';
-import type { Edit } from '../../scenario/index.ts';
+import { showingOnly, type Edit } from '../../scenario/index.ts';
 import { isSameKind, resolvedFault, withRequestNumber } from '../../search/shrink/index.ts';
 import { followSteps, type Step } from '../../trace/index.ts';
 import { shrinkRequestOf, type Failure } from '../failure.ts';
@@ -76,31 +75,28 @@ function split(found: Failure, subject: Subject): Failure | null {
 function withoutTimeline({ subject, seed, violation: { invariant } }: Failure): Subject | null {
   const { scenario } = subject;
   const isPartitioned = scenario.network_assumptions.partition_probability > 0;
-  const narrow = tryChanged(subject, [
+  return tryChanged(subject, [
     ...withNamedByzantineNodes(scenario),
     ...withoutRandomLies(subject, seed),
-    ...removing('faults', 'random_faults', 'expect'),
+    ...removing('faults', 'random_faults'),
     ...(isPartitioned ? setting({ partition_probability: 0 }, 'network_assumptions') : []),
-    ...setting({ invariants: invariantsOfStall(subject, seed, invariant) }),
+    ...showingOnly(invariant, safetyOfStory(subject, seed)),
   ]);
-  return narrow && skippingUnlisted(narrow);
 }
 
 /**
- * Another check of progress could fail first, so only `stalled` stays. A user's protocol also keeps
- * its rules of safety, from which its story takes its words.
+ * Another check of progress could fail first, so only the violated one stays. A user's protocol
+ * also keeps its rules of safety, from which its story takes its words.
  */
-function invariantsOfStall(subject: Subject, seed: string, stalled: string): string[] {
-  const { invariants: named = [], protocol } = subject.scenario;
-  // A list with only such checks adds to the defaults.
-  if (isMemberCheck(stalled)) return [...new Set([...named, stalled])];
-  if (builtIn.protocols.has(protocol) || nodeKindOf(subject).runsPrograms) return [stalled];
+function safetyOfStory(subject: Subject, seed: string): string[] {
+  if (builtIn.protocols.has(subject.scenario.protocol) || nodeKindOf(subject).runsPrograms)
+    return [];
   const safety = subject
     .prepare(seed)
     .world.invariants.filter((one) => !isEventual(one) && !one.isOnDemand)
     .map(({ id }) => id);
   // A simpler world may have no clients, and then no history.
-  return [...new Set([stalled, ...safety.filter((id) => !id.startsWith('history/'))])];
+  return safety.filter((id) => !id.startsWith('history/'));
 }
 
 /** `byzantine: true` implies a timeline of random lies. A list of the same nodes does not. */

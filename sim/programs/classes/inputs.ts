@@ -22,6 +22,7 @@ export class Inputs implements Forkable {
   outputs: readonly Output[] = [];
   isWriting = false;
   routineTimers: TimerSlots['routine'] = [];
+  hasDistantTimeout = false;
   /** The real time that the inputs have taken. Only the time limit may depend on it. */
   spentMs = 0;
   /** The last observation in the engine's terms. */
@@ -47,6 +48,7 @@ export class Inputs implements Forkable {
     copy.outputs = this.outputs;
     copy.isWriting = this.isWriting;
     copy.routineTimers = this.routineTimers;
+    copy.hasDistantTimeout = this.hasDistantTimeout;
     copy.spentMs = this.spentMs;
     copy.observation = this.observation;
     copy.synced = this.synced.fork();
@@ -93,6 +95,7 @@ export class Inputs implements Forkable {
     this.outputs = outputs;
     this.isWriting = live.ports.writes.length > 0;
     this.routineTimers = live.slots.routine;
+    this.hasDistantTimeout = live.slots.hasDistantTimeout;
     return outputs;
   }
 

@@ -1,16 +1,16 @@
 /** Chooses the invariants that the observation of a node allows. */
 import { anyRaft, everyNode, frozenAgreement, type Decisions } from '../../../invariants/index.ts';
-import { sameDataOf } from '../../../invariants/index.ts';
+import { ifFieldsFit, replicaIn, sameDataOf } from '../../../invariants/index.ts';
 import type { ServerObservation, VoteSource } from '../../../invariants/index.ts';
 import type { Invariant, Monitor, WorldView } from '../../engine/index.ts';
 import { clusterDecides, decidesAfterLies, everyMemberDecides } from '../../faults/index.ts';
 import type { ClassCode } from './code.ts';
+import { confirmedWriteCommitted } from './confirmed-writes.ts';
 import { mistake } from './errors.ts';
 import { compareCommands, comparingHiddenFields } from './hidden-fields.ts';
 import { shapeOf } from './observation.ts';
 import type { Probed } from './probe.ts';
 import type { ClassState } from './protocol.ts';
-import { replicaIn } from './replica.ts';
 
 export interface Checks {
   readonly invariants: readonly Invariant[];
@@ -44,19 +44,20 @@ export function invariantsFor(code: ClassCode, probed: Probed): Checks {
     probed.takesCommands && showsDecisions
       ? [everyMemberDecides, clusterDecides, decidesAfterLies]
       : [];
-  const onRequest = showsDecisions ? [sameDataFor(code), ...progress] : [];
-  if (shape === 'other') return { invariants: agreed, unpromised: onRequest, voters };
+  const further = [ifFieldsFit(sameDataFor(code)), ...progress];
+  if (shape === 'other') return { invariants: agreed, unpromised: further, voters };
   const { invariants, unpromised } = anyRaft(true, {
     ...everyNode,
     read: syncedObservation,
     factAt: (world, node) =>
       compareCommands(world, node, (one) => inputsAt(world, one)?.observation?.log ?? null),
     isWriting: (world, node) => inputsAt(world, node)?.isWriting === true,
+    isWorking: (world, node) => (inputsAt(world, node)?.synced.openWork ?? 0) > 0,
   });
   const applies = ({ id }: Invariant) => shape === 'raft' || id === 'raft/election-safety';
   return {
     invariants: [...invariants.filter(applies), ...agreed],
-    unpromised: [...unpromised, ...onRequest],
+    unpromised: [...unpromised, ...further, ...(shape === 'raft' ? [confirmedWriteCommitted] : [])],
     voters,
   };
 }
@@ -64,7 +65,7 @@ export function invariantsFor(code: ClassCode, probed: Probed): Checks {
 function sameDataFor(code: ClassCode): Invariant {
   return sameDataOf((world, node) => {
     const seen = inputsAt(world, node)?.last?.seen ?? null;
-    return seen === null ? null : replicaIn(code, seen);
+    return seen === null ? null : replicaIn(seen, (text) => mistake(code, 'observe', text));
   });
 }
 

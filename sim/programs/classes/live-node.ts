@@ -267,6 +267,9 @@ export class LiveNode implements Owner {
       if (saysFailure(result)) return respond({ type: 'error', code: 'QUORUM_UNREACHABLE' });
       const value = WRITES.has(command.type) ? null : this.recorded('submit', () => shown(result));
       respond({ type: 'ok', value });
+      const { confirmed = [] } = this.step;
+      const isNew = WRITES.has(command.type) && !confirmed.includes(request);
+      if (isNew) this.step.confirmed = [...confirmed, request];
     };
     this.attempt(submit, answer, (error) => {
       const text = textOf(error);

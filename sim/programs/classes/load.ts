@@ -22,8 +22,8 @@ interface LoadedClass extends Checks {
   readonly protocol: AnyProtocol;
   readonly exported: Exports;
   readonly searchRequests: (options: object, nodes: readonly NodeId[]) => SearchRequest[];
-  /** The names of the observed fields. */
-  readonly fields: readonly string[];
+  /** What a node observes at its start. A field may still be undefined. */
+  readonly seen: Readonly<Record<string, unknown>>;
 }
 
 export type LoadClass = (request: ClassRequest) => LoadedClass;
@@ -58,11 +58,18 @@ export function loadClass({ name, path, nodes, options }: ClassRequest): LoadedC
   if (searchRequests(options, names).length > 0 && !probed.takesCommands) {
     throw mistake(code, 'searchRequests', 'it lists commands, so a node must return submit too');
   }
+  const { signsOnlyWithHost } = exported;
+  if (signsOnlyWithHost !== undefined && typeof signsOnlyWithHost !== 'boolean') {
+    throw mistake(code, 'signsOnlyWithHost', 'expected true or false');
+  }
   return {
     searchRequests,
-    protocol: coverage.watch(erase(classProtocol(code, probed))),
+    protocol: coverage.watch(erase(classProtocol(code, probed, signsOnlyWithHost))),
     exported,
-    fields: Object.keys(probed.seen),
+    seen: {
+      ...Object.fromEntries(probed.emptyFields.map((name) => [name, undefined])),
+      ...probed.seen,
+    },
     ...invariantsFor(code, probed),
   };
 }

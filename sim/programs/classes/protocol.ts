@@ -2,7 +2,7 @@
 import type { ServerObservation } from '../../../invariants/index.ts';
 import { finish, mix, mixString, runFact } from '../../engine/index.ts';
 import type { Effects, Plain, Protocol, WithWork, WorkEffects } from '../../engine/index.ts';
-import type { WithClassDetails } from '../../engine/index.ts';
+import type { Digest, WithClassDetails } from '../../engine/index.ts';
 import { cautiousClient } from './client.ts';
 import { packageSizesOf, type ClassCode } from './code.ts';
 import { messageTexts } from './deciding-fields.ts';
@@ -18,7 +18,7 @@ import { hasReacted, reactsAlike } from './reaction.ts';
 import { decisionFacts } from './slips.ts';
 import type { Input, Output, Start } from './step.ts';
 import { takeInput, takeSteps } from './supervise.ts';
-import { TICKS } from './timers.ts';
+import { TICKS, timeoutOf } from './timers.ts';
 import type { Fields } from './values.ts';
 
 /** The fields that `observe` has returned, for the user's invariants, and two of Schism's. */
@@ -36,7 +36,11 @@ const SEEDS = 1 << 30;
 /** A supervisor starts a node again this long after a failed write has ended it. */
 const RESTART_US = 250_000;
 
-export function classProtocol(code: ClassCode, probed: Probed): ClassProtocol {
+export function classProtocol(
+  code: ClassCode,
+  probed: Probed,
+  signsOnlyWithHost?: boolean,
+): ClassProtocol {
   const shape = shapeOf(probed.seen);
   const blank = blankLike(probed.seen, shape);
   const { decided: decidedAtStart } = read(probed.seen);
@@ -138,8 +142,22 @@ export function classProtocol(code: ClassCode, probed: Probed): ClassProtocol {
     packages: { evaluated: packageSizesOf(probed.files), shared: code.shared.packages },
     ignoredHook: probed.ignoredHook,
     hasUsedKey: () => hasUsedKey,
+    signsOnlyWithHost,
+    digestsDuring(work) {
+      const list: Digest[] = [];
+      code.digests.list = list;
+      try {
+        work();
+      } finally {
+        code.digests.list = null;
+      }
+      return list;
+    },
     isRoutineTimer: ({ $inputs }, name, key) =>
       name === TICKS || $inputs.routineTimers.some((one) => one.name === name && one.key === key),
+    hasDistantTimeout: ({ $inputs }) => $inputs.hasDistantTimeout,
+    timeoutOf,
+    isRaft: shape === 'raft',
     factsAtEnd: (states) => [
       ...probed.emptyFields.map((name) => runFact('field-empty', name)),
       ...decisionFacts(

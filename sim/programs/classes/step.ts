@@ -57,6 +57,8 @@ export interface Step {
   timerMs?: number;
   dueBefore?: ClassDetails['dueBefore'];
   submissions?: NonNullable<ClassDetails['submissions']>;
+  /** The writes of clients that it has confirmed. */
+  confirmed?: readonly Request[];
   /** Its writes and sends, once a replay has kept their stacks. */
   sources?: CallSource[];
   /** The two lanes of the hash of all inputs up to here, once something has asked for it. */

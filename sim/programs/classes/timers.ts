@@ -16,6 +16,12 @@ const TIMEOUT = 'call-timeout';
  */
 export const TICKS = 'many-ticks';
 const MOST_TICKS = 40;
+/** The election timeout of etcd's Raft and its ports. */
+const USUAL_TICKS = 10;
+
+export function timeoutOf(name: string, lengthUs: number): number {
+  return name === TICKS ? Math.round((lengthUs * USUAL_TICKS) / (MOST_TICKS + 1)) : lengthUs;
+}
 
 export interface TimerChange {
   readonly kind: 'timer';
@@ -36,6 +42,8 @@ interface Slot {
 export class TimerSlots {
   /** The intervals that the node has set while it started. Replaced, never changed. */
   routine: readonly Pick<Slot, 'name' | 'key' | 'timer'>[] = [];
+  /** A timeout that the node has set after its start is too long for the engine. */
+  hasDistantTimeout = false;
   private readonly ofStart = new WeakSet<Timer>();
   /** The callback of all timeouts of calls. */
   private readonly onTimeout: unknown;
@@ -83,8 +91,14 @@ export class TimerSlots {
         changes.push({ kind: 'timer', name: TICKS, key, at: null });
       }
     }
+    this.hasDistantTimeout = false;
     for (const timer of this.timers.all) {
-      if (this.slots.has(timer) || timer.ms > LONGEST_MS) continue;
+      if (timer.ms > LONGEST_MS) {
+        if (isStart) this.ofStart.add(timer);
+        this.hasDistantTimeout ||= !timer.isRepeated && !this.ofStart.has(timer);
+        continue;
+      }
+      if (this.slots.has(timer)) continue;
       const isTimeout = timer._onTimeout === this.onTimeout;
       // There are many of these, and each gets its turn when it is the next timer.
       if (isTimeout && timer.index > 0) continue;

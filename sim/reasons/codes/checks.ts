@@ -11,6 +11,13 @@ export const checkRows = {
     ],
     grade: 'if-asked',
   },
+  'fields-unfit': {
+    message: [
+      '{invariant} is off, because a field has another shape than it reads: {problem};',
+      'correct the field, or list the check under `skip`',
+    ],
+    grade: 'note',
+  },
   'check-cut-short': {
     message: [
       '`max_events` ended {runs} of the runs early, so they did not check {invariants};',
@@ -25,13 +32,6 @@ export const checkRows = {
       'if the message quotes your own invariant, let it skip the nodes that are down',
     ],
     grade: 'note',
-  },
-  'defaults-unchecked': {
-    meaning: [
-      'the list `invariants` replaces the defaults, and neither it nor `skip` has all of them',
-      'write the line that the message shows, or name the defaults under `skip`',
-    ],
-    grade: 'thin',
   },
   'field-always-undefined': {
     message: [

@@ -164,10 +164,10 @@ export const faultRows = {
   'borrowed-lie': {
     message: [
       'a correct node failed in {runs} of the runs, after a lie with a message from another run;',
-      'that is a bug if `host.sign` makes all signatures of your class, and `strict: true` then',
-      'makes it a failure',
+      'that is a bug unless the message holds a signature or MAC that `host.sign` has not made;',
+      'let your module export `signsOnlyWithHost`: true if there is none, and otherwise false',
     ],
-    grade: 'note',
+    grade: 'untested',
     isAboutStep: true,
   },
   'spoiled-evidence-accepted': {

@@ -2,13 +2,6 @@
 import type { Row } from '../row.ts';
 
 export const historyRows = {
-  'eventual-updates-lost': {
-    message: [
-      'the final reads agree, but they lack updates that were confirmed;',
-      'store each update before its confirmation, and keep it in every merge',
-    ],
-    grade: 'thin',
-  },
   'history-read-without-value': {
     message: [
       'a read returned null or nothing, and the history is invalid if that means an empty counter',

@@ -37,7 +37,7 @@ export const programRows = {
   'unhandled-exception': {
     message: [
       'an exception ended a thread or a callback of {program}: {exception};',
-      'list programs/no-unhandled-exception and the defaults under `invariants` to fail the test,',
+      'list programs/no-unhandled-exception under `invariants` to fail the test,',
       'or under `skip` if this is intended',
     ],
     grade: 'note',

@@ -29,13 +29,4 @@ export const progressRows = {
     grade: 'note',
     isAboutStep: true,
   },
-  'stalled-on-further-requests': {
-    message: [
-      'in {runs} of the runs, the cluster passed its check of progress,',
-      'but violated {invariant} when it got further requests;',
-      'to fail on this, write `stop_at_warning: stalled-on-further-requests`',
-    ],
-    grade: 'note',
-    isAboutStep: true,
-  },
 } as const satisfies Record<string, Row>;

@@ -63,6 +63,13 @@ export const raftRows = {
     grade: 'note',
     isAboutStep: true,
   },
+  'raft-step-unexplained': {
+    message: [
+      'a step breaks {invariants}, unless your Raft has other voters or quorums than a majority of',
+      'all nodes; observe `electorates` or `quorum` if it has, or list the check under `skip`',
+    ],
+    grade: 'untested',
+  },
   'counted-not-stored': {
     message: [
       'a node counted a vote or pre-prepare that its sender had not stored;',
@@ -91,6 +98,13 @@ export const raftRows = {
     remedies: [COMMANDS, 'check that the leader appends the commands that it gets'],
     grade: 'if-asked',
     mayBeBadLuck: true,
+  },
+  'raft-only-elects': {
+    message: [
+      'the servers elect leaders, but no log had an entry, so no run tested {invariants};',
+      'if they should replicate, check that the leader gets commands and appends them',
+    ],
+    grade: 'thin',
   },
   'raft-no-commit': {
     message: ['no run tested {invariants}: no commitIndex rose above 0'],

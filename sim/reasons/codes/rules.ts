@@ -31,12 +31,12 @@ export const ruleRows = {
   },
   'progress-stalled': {
     message: [
-      'after the faults, a running member decided no new command in {runs} of {checked} checks;',
-      'name {invariant} under `invariants` to fail on this,',
-      'or under `skip` if the class does not promise it;',
-      'for a PBFT, in which a replica may wait, name liveness/cluster-decides',
+      'after the faults, a running member stayed behind the others in {runs} of {checked} checks;',
+      'write `invariants: [{invariant}]` if every member must learn each decision,',
+      'or `invariants: [liveness/cluster-decides]` if some may wait, as in PBFT,',
+      'or `skip: [{invariant}]` if only the leader learns',
     ],
-    grade: 'thin',
+    grade: 'untested',
     isAboutStep: true,
   },
   'progress-left-open': {
@@ -279,14 +279,6 @@ export const ruleRows = {
       'Raise the duration or `max_events`.',
     ],
     grade: 'untested',
-  },
-  'voting-rule-broken': {
-    message: [
-      'a promise, vote or decision broke a rule of consensus/voting in {runs} of the runs;',
-      'add that id to `invariants` to fail the test, or to `skip` if the rules do not apply',
-    ],
-    grade: 'note',
-    isAboutStep: true,
   },
   'symbol-not-compared': {
     message: [

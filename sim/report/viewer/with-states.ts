@@ -2,7 +2,14 @@
 import { EndlessError } from '../../engine/index.ts';
 import { catalogue } from '../../load/registry/index.ts';
 import { loadScenario, prepare } from '../../scenario/index.ts';
-import { Digest, frame, FrameType, joinParts, runScenario } from '../../trace/index.ts';
+import {
+  withChecksOf,
+  Digest,
+  frame,
+  FrameType,
+  joinParts,
+  runScenario,
+} from '../../trace/index.ts';
 import { snapshotEvery, stateHash, traceEncoder, type RunObserver } from '../../trace/index.ts';
 import { openStore, type Store } from './model/store.ts';
 
@@ -19,7 +26,7 @@ export function withStates(store: Store, around = Infinity, mostWork = MOST_WORK
   const { seed, engine, mutants, scenario, nodes } = header;
   const loaded = loadScenario(scenario.text, { file: scenario.file, catalogue });
   if (!loaded.ok) return null;
-  const prepared = prepare(loaded.scenario, { seed, catalogue });
+  const prepared = withChecksOf(footer, prepare(loaded.scenario, { seed, catalogue }));
   const length = Math.ceil(mostWork / nodes.length);
   const end = Math.min(count, Math.max(length, around + Math.ceil(length / 2)));
   const parts: Uint8Array[] = [];

@@ -26,7 +26,7 @@ import { hostNames } from '../schema/programs.ts';
 import type { Scenario } from '../schema/scenario.ts';
 import { ppm } from '../../support/values/index.ts';
 import { initialOf } from './initial.ts';
-import { chosenIds, knownInvariants, unlistedIds } from '../requirements.ts';
+import { chosenIds, knownInvariants } from '../requirements.ts';
 import { parseStep, type ScriptStep } from '../schema/script-grammar.ts';
 import { directorOfSchedule, stallExcuseOf } from './schedule-director.ts';
 import { scriptSteps } from './script.ts';
@@ -237,25 +237,32 @@ function asExpected(invariant: Invariant, { expect }: Scenario): Invariant {
   return isShared ? { ...invariant, id: sharedId } : invariant;
 }
 
+/** The further checks that a protocol keeps are about features which a run need not use. */
+function isOfFeature(invariant: Invariant, { promises, unpromised = [] }: ProtocolEntry): boolean {
+  return promises !== undefined && unpromised.includes(invariant);
+}
+
 function invariantsOf(
   scenario: Scenario,
   entry: ProtocolEntry,
   catalogue: Catalogue,
-): Pick<WorldConfig, 'invariants' | 'skipped' | 'unlisted'> {
+): Pick<WorldConfig, 'invariants' | 'skipped' | 'named'> {
   const chosen = chosenIds(scenario, entry, catalogue);
   const named = namedIn(scenario);
   const known = knownInvariants(entry, catalogue);
   const invariants = known
     .filter(({ id }) => chosen.includes(id))
     .map((one) => asExpected(one, scenario))
-    .map((one) => (one.isOnDemand && named.has(one.id) ? { ...one, isOnDemand: false } : one));
+    .map((one) => {
+      const isOnDemand = !named.has(one.id) && (one.isOnDemand === true || isOfFeature(one, entry));
+      return isOnDemand === (one.isOnDemand ?? false) ? one : { ...one, isOnDemand };
+    });
   // A user's shared monitor may check all of its invariants, whichever of them it was given.
   const isShared = ({ together }: Invariant): boolean =>
     together !== undefined && invariants.some((one) => one.together === together);
   const leftOut = known.filter((one) => !chosen.includes(one.id) && isShared(one));
   const skipped = [...(scenario.skip ?? []), ...leftOut.map(({ id }) => id)];
-  const off = unlistedIds(scenario, entry, catalogue);
-  return { invariants, skipped, unlisted: known.filter(({ id }) => off.includes(id)) };
+  return { invariants, skipped, named };
 }
 
 /** The faults that the steps of a valid schedule inject. */

@@ -64,6 +64,10 @@ export const networkAssumptions = z
           'until random faults end. A list: only these nodes may lie, when an entry, a step or ' +
           'a search makes them.',
       ),
+    random_lies: z
+      .literal(false)
+      .optional()
+      .describe('Written by a search of a class: only its strategies make the nodes lie.'),
     shared_messages: z
       .literal(false)
       .optional()

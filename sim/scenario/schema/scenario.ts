@@ -201,7 +201,8 @@ export const scenarioSchema = z
       .optional()
       .describe(
         'A search also tries a power cut of all nodes, and ten minutes without a network. ' +
-          'Default: true for a built-in protocol, and false for your own code.',
+          'Default: true for a built-in protocol, and for a class unless the test states faults ' +
+          'or bounds.',
       ),
     slow_nodes: z
       .boolean()
@@ -217,8 +218,8 @@ export const scenarioSchema = z
       .min(1)
       .optional()
       .describe(
-        'The ids of the invariants to check, in place of the default: all that the protocol ' +
-          'guarantees. A list of only such checks as `consensus/voting` adds to the default.',
+        'The ids of invariants to check besides the defaults. If the scenario expects one of ' +
+          'them to be violated, only these are checked.',
       ),
     skip: z
       .array(z.string())

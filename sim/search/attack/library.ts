@@ -1,10 +1,16 @@
 /** The true messages of a few scripted runs with other requests, from which attackers borrow. */
-import { keptContentHash, type AttackLack, type WithClassDetails } from '../../engine/index.ts';
+import {
+  keptContentHash,
+  timed,
+  type AttackLack,
+  type WithClassDetails,
+} from '../../engine/index.ts';
 import { certificatesIn, flattened, hasEvidence, kindOf, Shapes } from '../../faults/index.ts';
 import { adversaryOf, holdsSignature, type Certificate, type Part } from '../../faults/index.ts';
 import type { SearchContext } from '../search-strategy.ts';
 import type { Driver } from './driver.ts';
 import type { KindOfCut } from './odds.ts';
+import { mayHoldOwnSignatures } from './own-signatures.ts';
 import { decideAtOnce, latestView, profileOf, trialDriver, trialStage } from './profile.ts';
 import { VALUES_PER_RUN, type Profile } from './profile.ts';
 import { EMPTY_SCRIPT, LAGGARD_SCRIPT, playScript, type Script, type View } from './script.ts';
@@ -93,21 +99,35 @@ class Collector {
   collect(): Library {
     const { context, profile } = this;
     const { isChain, viewsPerDecision: depth } = profile;
-    if (isChain) this.playRoughViews();
-    else this.playUndecided();
-    const usual = this.typesWithEvidence();
-    if (isChain) this.playPlan({ hasLaggard: true, calmBefore: depth + 2, calmAfter: depth + 1 });
-    else for (const script of DECIDED) this.playScript(script);
+    const details = context.copy(0, timed).protocol as WithClassDetails;
+    let usual: unknown[] = [];
+    const playAll = (): void => {
+      if (isChain) this.playRoughViews();
+      else this.playUndecided();
+      usual = this.typesWithEvidence();
+      if (isChain) this.playPlan({ hasLaggard: true, calmBefore: depth + 2, calmAfter: depth + 1 });
+      else for (const script of DECIDED) this.playScript(script);
+    };
+    const digests = details.digestsDuring?.(playAll) ?? [];
+    if (details.digestsDuring === undefined) playAll();
+    this.hasOwnKeys ||= details.signsOnlyWithHost === false;
     const proofs = this.typesWithEvidence();
     const all = [...this.messages.values()];
     const shapes = new Shapes();
     for (const { message } of all) shapes.add(message);
     const signed = this.hasOwnKeys ? [] : all.filter(({ message }) => holdsSignature(message));
+    const isPossible =
+      details.signsOnlyWithHost === true ||
+      context.scope.trustsBorrowedLies === true ||
+      !mayHoldOwnSignatures(
+        signed.map(({ message }) => message),
+        digests,
+      );
     return {
       ...profile,
       changesView: profile.changesView || this.hasChangedView,
       messages: signed,
-      borrowing: context.scope.trustsBorrowedLies === true ? 'fails' : 'warns',
+      borrowing: isPossible ? 'fails' : 'warns',
       hasOwnKeys: this.hasOwnKeys,
       quorum: context.quorum,
       certificates: isChain ? certificatesIn(signed.map(({ message }) => message)) : [],

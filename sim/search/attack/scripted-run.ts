@@ -1,9 +1,8 @@
 /** One scripted run of a class with lies, and its check of progress. */
 import type { World } from '../../engine/index.ts';
-import { namesProgressAfterLies } from '../../faults/index.ts';
+import { checksProgressAfterLies } from '../../faults/index.ts';
 import { finishRun, type Played, type SearchContext, type Watch } from '../search-strategy.ts';
 import { withCheckAfterLies } from '../progress/class-runs.ts';
-import { LATEST_CHECK_US } from '../strategies/end-run.ts';
 import { BorrowedLies } from './borrowed-lies.ts';
 import { Driver } from './driver.ts';
 import { EditedLies, MalformedLies, RepeatedVotes } from './edited-lies.ts';
@@ -49,7 +48,7 @@ export function scriptedRun(
   if (kind === 'borrowed' && library.messages.length === 0) return null;
   const isTimed = drawsTimedViews(driver, library);
   const drawsCheck = (): boolean =>
-    driver.percent(SCRIPT.progress[kind]) && namesProgressAfterLies(world);
+    driver.percent(SCRIPT.progress[kind]) && checksProgressAfterLies(world);
   const wantsCheck = isTimed && drawsCheck();
   // A check takes the place of the last calm views.
   const plan = isTimed && { ...drawPlan(driver, library, isLong), ...(wantsCheck && NO_CALM_END) };
@@ -66,8 +65,7 @@ export function scriptedRun(
   const opponents = new LIES[kind](driver, library, script);
   play(driver, opponents);
   const played = finishRun(context, number, world, world.counters.events - before);
-  // Each view that has timed out may have doubled a correct timeout.
-  const isChecked = isTimed ? wantsCheck && world.now <= LATEST_CHECK_US : drawsCheck();
+  const isChecked = isTimed ? wantsCheck : drawsCheck();
   if (!opponents.haveLied || !isChecked) return played;
 
   const withoutLies = (): World => {

@@ -5,15 +5,18 @@
  * not proof.
  *
  * The phase of the test's own monitors continues the run. The commands for a class and all further
- * requests go to a copy, so they disturb neither a history nor a test that has not asked for them.
+ * requests go to a copy, so they disturb neither a history nor the user's rules.
  */
-import { adoptOutcomes, aside, handlersDoNotThrow, isEventual } from '../../engine/index.ts';
-import { LATER_STALL, noteAbandoned, NotSimulatedError } from '../../engine/index.ts';
-import { noteOutcome, STALLED, stopsAt, timed, unlessKnown } from '../../engine/index.ts';
+import {
+  adoptOutcomes,
+  aside,
+  isEventual,
+  noteAbandoned,
+  noteOutcome,
+} from '../../engine/index.ts';
+import { NotSimulatedError, timed, unlessKnown } from '../../engine/index.ts';
 import type { CheckNote, Invariant, Violation, Watcher, World } from '../../engine/index.ts';
-import { everyMemberDecides, IDLE_PROGRESS, isMemberCheck } from '../../faults/index.ts';
-import { LOG_STAYS_BEHIND, MEMBER_PROGRESS, namesMemberProgress } from '../../faults/index.ts';
-import { hasLog, PROGRESS } from '../../faults/index.ts';
+import { hasLog, IDLE_PROGRESS, isMemberCheck, PROGRESS } from '../../faults/index.ts';
 import { hasOnlyOurCode, type Scope } from '../scope.ts';
 import { type Played, type Watch } from '../search-strategy.ts';
 import { adoptWarnings } from './bare-quorum.ts';
@@ -105,12 +108,12 @@ function withCommands(played: Played, check: Check, watch?: Watch): Played {
   const { world, worldSeed, repeat, faultFreeFrom } = played;
   const { plan, scope } = check;
   const ask = (): Asked => askOnCopy(world, check);
-  const mayFail = hasOnlyOurCode(scope) || (plan.asksMembers && namesMemberProgress(world));
+  const mayFail = hasOnlyOurCode(scope) || plan.asksMembers === true;
   const asked = mayFail ? ask() : aside(ask);
   const events = played.events + (asked?.world ?? world).counters.events - world.counters.events;
   const violation = asked?.world.violation ?? null;
   const isExcused = violation !== null && check.isExcused?.(violation) === true;
-  if (asked === null || violation === null || isExcused || !endsRun(asked, violation, scope)) {
+  if (asked === null || violation === null || isExcused || !isFair(asked, violation)) {
     keepOutcomes(world, plan, isExcused ? null : asked);
     return { ...played, events };
   }
@@ -155,22 +158,20 @@ function askOnCopy(ended: World, { plan, scope }: Check, watch?: Watch): Asked {
   return { world, outcomes: memberOutcomesIn(world), isFurther: false };
 }
 
-/**
- * A user's rules of safety need not expect these requests, so only the checks of progress go on. An
- * error that only these requests reach is a finding under a new demand too, so it only warns.
- */
+/** A user's rules of safety need not expect these requests, so only checks of progress go on. */
 function askUsersCodeFurther(world: World, plan: Plan): void {
   const safety = world.config.invariants.filter((one) => !isEventual(one));
   world.watchers = world.watchers.filter(({ id }) => !safety.some((one) => one.id === id));
-  if (aside(() => askFurther(world, plan)) !== null) return;
-  const { id: invariant } = handlersDoNotThrow;
-  noteOutcome(world, { invariant, outcome: 'stalled', cause: 'further-requests' });
+  if (plan.asksMembers === true) askFurther(world, plan);
+  else if (aside(() => askFurther(world, plan)) === null) {
+    noteAbandoned(world, 'further-requests', 'the code cannot be simulated under these requests');
+  }
 }
 
 /**
  * The monitors that go on in the copy. Those of the clients' history do not, because it lacks the
  * check's commands. Nor do those of the run's end, which each wait would set off. The commands for
- * a class also pause the other checks of progress, and all monitors unless the test has named them.
+ * a class also pause the other checks of progress.
  */
 function watchersOfCopy(world: World, { asksMembers = false }: Plan): Watcher[] {
   const eventual = new Set(world.config.invariants.filter(isEventual).map(({ id }) => id));
@@ -178,13 +179,12 @@ function watchersOfCopy(world: World, { asksMembers = false }: Plan): Watcher[] 
     if (id === IDLE_PROGRESS) return true;
     if (monitor.atEnd !== undefined || isMemberCheck(id)) return false;
     if (eventual.has(id)) return !asksMembers;
-    return monitor.afterClient === undefined && (!asksMembers || namesMemberProgress(world));
+    return monitor.afterClient === undefined;
   });
 }
 
 function memberChecksOf({ config }: World): Invariant[] {
-  const named = config.invariants.filter(({ id }) => isMemberCheck(id));
-  return named.length > 0 ? named : [everyMemberDecides];
+  return config.invariants.filter(({ id }) => isMemberCheck(id));
 }
 
 function memberOutcomesIn(world: World): CheckNote[] {
@@ -198,39 +198,20 @@ function memberOutcomesIn(world: World): CheckNote[] {
     });
 }
 
-/** In users' code, a demand that the test has not made only warns. */
-function endsRun({ world, isFurther }: Asked, violation: Violation, scope: Scope): boolean {
-  const { invariant, key } = violation;
-  const { config } = world;
-  const { stopsAtWarning, invariants } = config;
-  const isAskedWarning = stopsAtWarning !== undefined && key === stopsAtWarning.split(':')[0];
-  if (invariant === IDLE_PROGRESS || isAskedWarning) return true;
-  if (isFurther) {
-    // Without a log, the requests of that check need not reach a node that may lead.
-    const isFair = invariant !== PROGRESS || hasLog(world);
-    return (isFair && hasOnlyOurCode(scope)) || stopsAt(config, LATER_STALL, invariant);
-  }
-  if (namesMemberProgress(world)) return true;
-  if (invariant !== MEMBER_PROGRESS) return false;
-  if (stopsAtWarning === STALLED) return true;
-  // A run that is repeated with fewer invariants keeps its scope.
-  const isRaftLive = invariants.some(({ id }) => id === 'raft/liveness');
-  return scope.memberCheck === 'fails-on-logs' && isRaftLive && key === LOG_STAYS_BEHIND;
+/** Without a log, further requests need not reach a node that may lead. */
+function isFair({ world, isFurther }: Asked, { invariant }: Violation): boolean {
+  return !isFurther || invariant !== PROGRESS || hasLog(world);
 }
 
 /** Carries what the copy has shown into the run's evidence. Without a copy, checks stay open. */
-export function keepOutcomes(
-  world: World,
-  plan: Pick<Plan, 'asksMembers'>,
-  asked: Asked | null,
-): void {
+function keepOutcomes(world: World, plan: Plan, asked: Asked | null): void {
   if (asked === null) {
     for (const { id } of plan.asksMembers ? memberChecksOf(world) : []) {
       noteOutcome(world, { invariant: id, outcome: 'open' });
     }
     return;
   }
-  const { world: copy, outcomes, isFurther } = asked;
+  const { world: copy, outcomes } = asked;
   // The copy may be the first to see progress, such as the execution of its own request.
   const seen = world.unjudged
     .filter((id) => !isMemberCheck(id) && id !== IDLE_PROGRESS && !copy.unjudged.includes(id))
@@ -241,14 +222,6 @@ export function keepOutcomes(
   adoptOutcomes(world, copy);
   // The copy has begun with the run's own facts.
   world.noted = copy.noted;
-  const { invariant } = unlessKnown(copy.violation) ?? {};
-  if (invariant !== undefined && (isFurther || isMemberCheck(invariant))) {
-    noteOutcome(world, {
-      invariant,
-      outcome: 'stalled',
-      cause: isFurther ? 'further-requests' : 'unasked',
-    });
-  }
 }
 
 /** Whether the same check of a class passes in this world, with a new decision. */

@@ -1,44 +1,35 @@
 /** Which runs of a class get the commands of a check of progress. Any strategy's runs may. */
 import { UnderSearch, type World } from '../../engine/index.ts';
-import { isMemberCheck, namesMemberProgress } from '../../faults/index.ts';
+import { isMemberCheck } from '../../faults/index.ts';
 import { phasesWithSeries } from '../phases/index.ts';
 import { reigns } from '../reigns/index.ts';
 import { Rng } from '../rng.ts';
 import type { Played, Runs, SearchContext, SearchStrategy, Watch } from '../search-strategy.ts';
-import { mayHaveBackedOff } from '../strategies/end-run.ts';
 import { isOfStalls } from '../strategies/stalls.ts';
-import { checkProgress, keepOutcomes, passesCheck, type Check } from './check.ts';
+import { checkProgress, passesCheck, type Check } from './check.ts';
 import { availableNodes } from './core.ts';
-import { defaultLiveness, drawPlan, namesIdleCheck, type Plan } from './plan.ts';
+import { defaultLiveness, drawPlan, promisesQuorum, type Plan } from './plan.ts';
 
 /** One run in this many is checked. A check costs most of a run. */
-const ONE_IN = { asked: 3, unasked: 5 };
+const ONE_IN = 3;
 
-/** Starts a block of the strategy's runs, with the checks that the scope asks for. */
+/** Starts a block of the strategy's runs, with the checks of a class. */
 export function beginRuns(strategy: SearchStrategy, context: SearchContext): Runs {
   const runs = strategy.begin(context);
   const { scope } = context;
   // A correct node may need longer than the check allows: to catch up with a series, or because
   // reigns have made it back off.
-  if (scope.memberCheck === undefined || strategy === phasesWithSeries || strategy === reigns)
-    return runs;
-  const isAsked = (world: World): boolean => scope.memberCheck !== 'warns' || namesIdleCheck(world);
-  const oneIn = (world: World): number => {
-    if (!isAsked(world)) return ONE_IN.unasked;
-    return isOfStalls(strategy) ? 1 : ONE_IN.asked;
-  };
+  if (strategy === phasesWithSeries || strategy === reigns) return runs;
+  if (scope.checksMembers !== true) return runs;
+  const oneIn = isOfStalls(strategy) ? 1 : ONE_IN;
   const checked = (played: Played, number: number, watch?: Watch): Played => {
     const rng = new Rng(context.seedOf(number) + 2);
     const { world, victim } = played;
-    if (rng.below(oneIn(world)) > 0 || world.correctNodes.length < world.nodes.length)
-      return played;
+    if (rng.below(oneIn) > 0 || world.correctNodes.length < world.nodes.length) return played;
     if (!canContinue(played)) return played;
+    if (availableNodes(world).length < world.nodes.length && !promisesQuorum(world)) return played;
     const wish = { hasPhase: false, asksMembers: true, victim };
-    if (!mayHaveBackedOff(context, world)) {
-      return checkProgress(played, { scope, plan: drawPlan(world, scope, rng, wish) }, watch);
-    }
-    if (namesMemberProgress(world)) keepOutcomes(world, wish, null);
-    return played;
+    return checkProgress(played, { scope, plan: drawPlan(world, scope, rng, wish) }, watch);
   };
   const inSlices = runs.inSlices?.bind(runs);
   return {
@@ -68,7 +59,7 @@ export function withCheckAfterLies(
 ): Played {
   const { world } = played;
   const { scope } = context;
-  if (!canContinue(played) || mayHaveBackedOff(context, world)) return played;
+  if (!canContinue(played)) return played;
   const losesMessages = scope.drops > 0 && new Rng(context.seedOf(number) + 2).below(4) > 0;
   const plan: Plan = {
     ...defaultLiveness,

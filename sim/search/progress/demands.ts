@@ -4,14 +4,20 @@
  */
 import { isAwaited, noteOutcome, type Monitor, type World } from '../../engine/index.ts';
 import { coreProgressMonitor, highestDecided, IDLE_PROGRESS } from '../../faults/index.ts';
-import { idleDeadlineUs, isMemberCheck, laggingMembers, probe } from '../../faults/index.ts';
+import {
+  idleDeadlineUs,
+  idlePatienceUs,
+  isMemberCheck,
+  laggingMembers,
+  probe,
+} from '../../faults/index.ts';
 import { lastEventOfCheck, lastProbeIn, PROGRESS, referenceIn } from '../../faults/index.ts';
 import { sendCommands, showsDecisions, unaskedIdleMonitor } from '../../faults/index.ts';
 import { needsAllNodes, spareMonitorsOfAllNodes, unstatedIn } from './bare-quorum.ts';
 import { availableNodes } from './core.ts';
 import { endFaults, perform } from './end-faults.ts';
 import { missNews } from './missed-news.ts';
-import { defaultLiveness, namesIdleCheck, takesProbes, type Plan } from './plan.ts';
+import { defaultLiveness, hasIdleCheck, takesProbes, type Plan } from './plan.ts';
 import { awaitAnswers, nextDeadlineIn, noteCut, pass, waitingChecks } from './waits.ts';
 
 /** The first puts may not count: a monitor begins anew while overdue messages arrive. */
@@ -49,20 +55,27 @@ export function playPhase(world: World, plan: Plan): boolean {
 function noteSkipped(world: World, hasProbes: boolean): false {
   if (world.outcomes?.some(({ outcome }) => outcome === 'cut') === true) return false;
   if (hasProbes) noteCut(world, PROGRESS);
-  if (namesIdleCheck(world) && isAwaited(world, IDLE_PROGRESS)) noteCut(world, IDLE_PROGRESS);
+  if (hasIdleCheck(world) && isAwaited(world, IDLE_PROGRESS)) noteCut(world, IDLE_PROGRESS);
   return false;
 }
 
 /** Compares the members with their leader, before a command can repair one. */
 export function awaitIdleMembers(world: World): boolean {
-  if (!namesIdleCheck(world)) watchWith(world, IDLE_PROGRESS, unaskedIdleMonitor(world));
+  if (!hasIdleCheck(world)) watchWith(world, IDLE_PROGRESS, unaskedIdleMonitor(world));
   const deadlineUs = idleDeadlineUs(world);
   if (!showsDecisions(world) || !Number.isFinite(deadlineUs)) return true;
   const electedBy = world.now + SHARE_FOR_ELECTION * deadlineUs;
   const isDone = (): boolean =>
     !isAwaited(world, IDLE_PROGRESS) || (world.now > electedBy && referenceIn(world) === undefined);
-  const isInTime = pass(world, world.now + IDLE_DEADLINES * deadlineUs, isDone);
-  if (!namesIdleCheck(world)) {
+  const since = { at: world.now, event: world.eventIndex };
+  let isInTime = pass(world, since.at + IDLE_DEADLINES * deadlineUs, isDone);
+  // A member that still lags may wait for a long timer.
+  const patienceUs =
+    isInTime && !isDone() && hasIdleCheck(world) ? idlePatienceUs(world, since) : 0;
+  if (patienceUs > deadlineUs && patienceUs < Infinity) {
+    isInTime = pass(world, world.now + patienceUs, isDone);
+  }
+  if (!hasIdleCheck(world)) {
     world.watchers = world.watchers.filter(({ id }) => id !== IDLE_PROGRESS);
   } else if (!isInTime) {
     noteCut(world, IDLE_PROGRESS);
@@ -71,7 +84,7 @@ export function awaitIdleMembers(world: World): boolean {
     noteOutcome(world, { invariant: IDLE_PROGRESS, outcome: 'decided' });
   }
   // Unasked, the other checks still get their turn, and tell a flood by themselves.
-  return isInTime || !namesIdleCheck(world);
+  return isInTime || !hasIdleCheck(world);
 }
 
 /** The puts of `liveness/core-makes-progress`, until one is decided. */
@@ -142,7 +155,7 @@ function awaitLaggards(world: World, plan: Plan): boolean {
     const reference = referenceIn(world);
     return reference !== undefined && laggingMembers(world, reference).length > 0;
   };
-  if (plan.waitsIdle === true || namesIdleCheck(world)) awaitIdleMembers(world);
+  if (plan.waitsIdle === true || hasIdleCheck(world)) awaitIdleMembers(world);
   else pass(world, nextDeadlineIn(world), () => !lags());
   return world.violation === null && !lags();
 }

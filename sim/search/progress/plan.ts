@@ -1,9 +1,10 @@
 /** All that a check of progress draws. Equal plans give equal checks, so one can be repeated. */
-import { isEventual, leftOf, type Invariant, type World } from '../../engine/index.ts';
-import { hasLog, IDLE_PROGRESS, isMemberCheck, namesMemberProgress } from '../../faults/index.ts';
+import { isEventual, isUnnamed, leftOf, type Invariant, type World } from '../../engine/index.ts';
+import { hasLog, IDLE_PROGRESS, isMemberCheck, hasMemberCheck } from '../../faults/index.ts';
 import { PROBE_US, PROBES, showsDecisions, wholePhaseUs } from '../../faults/index.ts';
 import { isLeaderless } from '../bounds.ts';
 import { driftBoundOf, FAR_STEP_US } from '../clocks.ts';
+import { observationOf } from '../observation.ts';
 import type { Rng } from '../rng.ts';
 import { hasOnlyOurCode, type Scope } from '../scope.ts';
 import { needsAllNodes, unstatedIn } from './bare-quorum.ts';
@@ -76,10 +77,10 @@ const FORWARDS_ONE_IN = 4;
 /** In one of this many checks all nodes run. A class shows a lagging member best that way. */
 const ALL_NODES_ONE_IN = { protocol: 8, class: 2, ifSomeNeedAll: 2 };
 /**
- * A named check of commands must also see them arrive while the cluster recovers. Unasked, members
+ * A check of commands must also see them arrive while the cluster recovers. Unasked, members
  * may rightly learn late, and the idle wait then takes its whole time.
  */
-const IDLE_ONE_IN = { named: 2, unasked: 4 };
+const IDLE_ONE_IN = { checked: 2, unasked: 4 };
 /**
  * Convergence is checked only when a run stops, so such a check always uses all its time. One run
  * in this many gets the whole bound, and the others get that fraction of it.
@@ -91,8 +92,7 @@ export function drawPlan(world: World, scope: Scope, rng: Rng, wish: Wish): Plan
   const { boundUs, requests } = { ...defaultLiveness, ...options };
   const { checksProgress = true } = scope;
   const oneIn = (count: number): boolean => rng.below(count) === 0;
-  // Unasked, a class that shows neither a log nor a quorum may rightly need all of its nodes.
-  const hasQuorums = decidesByQuorum(world) || (!hasPhase && namesMemberProgress(world));
+  const hasQuorums = hasPhase ? decidesByQuorum(world) : promisesQuorum(world);
   const all = availableNodes(world);
   const quorum = hasQuorums ? drawSurvivors(world, scope, rng, victim) : all;
   const isQuorumAsked = !hasPhase || asksForQuorum(world, checksProgress);
@@ -103,9 +103,8 @@ export function drawPlan(world: World, scope: Scope, rng: Rng, wish: Wish): Plan
   // A deadline that the search does not know may assume healthy clocks.
   const mayDrift = hasPhase && driftBoundOf(world) === null && wholePhaseUs(world.config) === 0;
   const isUneven = mayDrift && hasLog(world) && oneIn(FAST_CLOCK_ONE_IN);
-  const isAsked = hasPhase || namesMemberProgress(world);
-  const waitsIdle = namesIdleCheck(world)
-    ? !namesMemberProgress(world) || oneIn(IDLE_ONE_IN.named)
+  const waitsIdle = hasIdleCheck(world)
+    ? !hasMemberCheck(world) || oneIn(IDLE_ONE_IN.checked)
     : scope.warnsOfIdleLag === true &&
       (asksMembers || decidesByQuorum(world)) &&
       oneIn(IDLE_ONE_IN.unasked);
@@ -119,15 +118,25 @@ export function drawPlan(world: World, scope: Scope, rng: Rng, wish: Wish): Plan
     requests,
     boundUs: isShort ? boundUs / SHORT_CHECKS : boundUs,
     ...(isUneven && { fastNode: core[rng.below(core.length)] as number }),
-    ...(isAsked && drawLosses(world, scope, rng)),
+    ...drawLosses(world, scope, rng),
     twinCore: hasTwin && unstatedIn(world.config).length > 0 ? quorum : undefined,
     // A user's protocol may rightly depend on clocks that agree.
     keepsClocks: !hasPhase || (hasOnlyOurCode(scope) && oneIn(2)),
     jump: hasPhase ? drawJump(world, scope, rng, core) : undefined,
     waitsIdle,
-    furtherRounds: mayAskFurther && isAsked ? drawFurtherRounds(world, scope, rng, wish) : 0,
+    furtherRounds: mayAskFurther ? drawFurtherRounds(world, scope, rng, wish) : 0,
     missedNews: mayAskFurther && waitsIdle ? drawMissedNews(scope, rng) : undefined,
   };
+}
+
+/** A class that neither shows its quorums nor names its check may rightly need all of its nodes. */
+export function promisesQuorum(world: World): boolean {
+  const { nodes, config } = world;
+  return (
+    decidesByQuorum(world) ||
+    nodes.some(({ index }) => observationOf(world, index)?.electorates !== undefined) ||
+    config.invariants.some(({ id }) => isMemberCheck(id) && !isUnnamed(world, id))
+  );
 }
 
 function allNodesOneIn(world: World, { hasPhase }: Wish): number {
@@ -173,7 +182,7 @@ function drawFurtherRounds(world: World, scope: Scope, rng: Rng, { victim }: Wis
   const rounds = victim !== undefined && hasOnlyOurCode(scope) ? ROUNDS_OF_RELIEF : FURTHER_ROUNDS;
   const drawn = rounds[rng.below(rounds.length)] ?? 0;
   // Without a request, a protocol that has no log may have nothing to show its progress by.
-  const getsNoRequest = !takesProbes(world) && scope.memberCheck === undefined;
+  const getsNoRequest = !takesProbes(world) && !hasMemberCheck(world);
   const isIdle = getsNoRequest && world.clients.length === 0 && hasOnlyOurCode(scope);
   return isIdle ? Math.max(1, drawn) : drawn;
 }
@@ -183,7 +192,7 @@ export function asksFurther({ furtherRounds = 0, missedNews }: Plan): boolean {
   return furtherRounds > 0 || missedNews !== undefined;
 }
 
-export function namesIdleCheck({ config }: World): boolean {
+export function hasIdleCheck({ config }: World): boolean {
   return config.invariants.some(({ id }) => id === IDLE_PROGRESS);
 }
 

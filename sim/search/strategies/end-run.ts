@@ -3,7 +3,7 @@ import { isEventual, timed, type World } from '../../engine/index.ts';
 import { needsWholePhase, PROGRESS } from '../../faults/index.ts';
 import { observationOf } from '../observation.ts';
 import { checkProgress } from '../progress/check.ts';
-import { drawPlan, isCheckedInPhase, namesIdleCheck, type Wish } from '../progress/plan.ts';
+import { drawPlan, isCheckedInPhase, hasIdleCheck, type Wish } from '../progress/plan.ts';
 import { Rng } from '../rng.ts';
 import type { Scope } from '../scope.ts';
 import { finishRun, type Played, type SearchContext, type Watch } from '../search-strategy.ts';
@@ -59,11 +59,11 @@ export function withProgressCheck(
   );
 }
 
-function hasPhase({ checksProgress = true, memberCheck }: Scope, world: World): boolean {
+function hasPhase({ checksProgress = true, checksMembers = false }: Scope, world: World): boolean {
   const { invariants } = world.config;
   if (checksProgress || !invariants.some(isEventual) || invariants.some(isCheckedInPhase))
     return true;
-  return memberCheck === undefined && namesIdleCheck(world);
+  return !checksMembers && hasIdleCheck(world);
 }
 
 /** A liveness check crashes nodes and ends all faults, which a fault model or timeline forbids. */
@@ -86,12 +86,15 @@ function promisesLiveness({ scope }: SearchContext, { config, protocol }: World)
   if (scope.checksProgress === undefined || scope.topology !== undefined) return false;
   const eventual = config.invariants.filter(isCheckedInPhase);
   if (eventual.length === 0) return false;
-  // A class has no liveness invariant by default.
+  // Besides the checks of its members, a class has only those that its test names.
   if (protocol.hasOpaqueState === true || eventual.length === config.invariants.length) return true;
   return eventual.some((one) => needsWholePhase(one) || one.id === PROGRESS);
 }
 
-/** Some strategies go past the last epoch of the scope, and timeouts may double with each. */
+/**
+ * Some strategies go past the last epoch of the scope, and timeouts may double with each. The
+ * checks of a class's members allow for that, but the others do not.
+ */
 export function mayHaveBackedOff({ scope }: SearchContext, world: World): boolean {
   if (world.now <= LATEST_CHECK_US) return false;
   return world.correctNodes.some(

@@ -6,24 +6,15 @@ import type { SubjectInput } from '../../../sim/load/run/index.ts';
 export const CHAINS = ['tendermint', 'hotstuff'] as const;
 export type Chain = (typeof CHAINS)[number];
 
-const SAFETY: Record<Chain, string[]> = {
-  tendermint: ['consensus/voting', 'consensus/locks'],
-  hotstuff: ['consensus/locks'],
-};
-
 /** `folder` may hold an edited copy of the class and its `createNode`. */
 export function clusterOf(chain: Chain, byzantine: boolean, folder = import.meta.dirname) {
   return subject(scenarioOf(chain, byzantine, folder));
 }
 
 export function scenarioOf(chain: Chain, byzantine: boolean, folder: string): SubjectInput {
-  const progress = byzantine ? 'liveness/decides-after-lies' : 'liveness/cluster-decides';
   return {
     protocol: join(folder, `${chain}-node.ts`),
     cluster_config: { nodes: 4 },
     network_assumptions: { byzantine },
-    invariants: [...SAFETY[chain], progress],
-    total_outages: !byzantine,
-    extra_faults: ['cut-broadcast'],
   };
 }

@@ -41,6 +41,7 @@ const RIGHT: Record<string, Case> = {
   },
   'a quorum in the view of the lock': {
     steps: afterLock([OTHERS, "vote(1, 'x')"], ['n1', "vote(2, 'x')"]),
+    scenario: { skip: ['consensus/one-vote'] },
   },
   'a quorum of which a node has restarted': {
     steps: afterLock([OTHERS, "vote(2, 'x')"], ['n1', "vote(3, 'x')"]),
@@ -166,10 +167,11 @@ slow.each(Object.entries(WRONG))('%s fails', async (_name, one) => {
   expect(text).toContain('n1 votes against its lock');
 });
 
-slow('it is off unless a test names it', async () => {
+slow('it is on by default', async () => {
   const source = scripted(afterLock(['n1', "vote(2, 'x')"]));
   const { code, text } = await run(source, { cluster_config: { nodes: 4 } });
-  expect(code, text).toBe(0);
+  expect(code, text).toBe(1);
+  expect(text).toContain('✗ consensus/locks');
 });
 
 slow.each([

@@ -66,7 +66,6 @@ function cellOf(code: number | undefined, codes: readonly string[]): Cell {
   const cell = (['holds', 'violated', 'refused', 'undecided'] as const)[code ?? -1];
   if (cell === undefined) throw new Error(`exit code ${code}`);
   if (cell !== 'holds') return cell;
-  if (codes.includes('eventual-updates-lost')) return 'gap';
   return codes.includes('history-no-read') ? 'undecided' : cell;
 }
 

@@ -76,22 +76,6 @@ const DIFFERENCES: readonly Difference[] = [
     models: ['register', 'counter'],
     cell: 'undecided',
   },
-  {
-    row: ['an update that is lost at `eventual`', 'the gap `eventual-updates-lost`'],
-    at: WORKLOADS,
-    level: 'eventual',
-    models: MODELS,
-    behaviour: 'forgetful',
-    cell: 'gap',
-  },
-  {
-    row: ['an update that is lost at `eventual`', 'that gap for a register'],
-    at: FILES,
-    level: 'eventual',
-    models: ['register'],
-    behaviour: 'forgetful',
-    cell: 'gap',
-  },
 ];
 
 function expectedAt(entry: EntryName, { model, behaviour, level }: Subject): Cell | undefined {

@@ -18,6 +18,7 @@ async function run(code: string, scenario: object, command: string[] = ['--no-tr
 }
 
 describe('programs', () => {
+  const OF_COMMITS = ['raft/leader-completeness', 'raft/state-machine-safety'];
   const head = `import * as fs from 'node:fs';
     import { hostname } from 'node:os';
     import { observe } from ${JSON.stringify(resolve('sim/programs/node/observe.ts'))};
@@ -90,7 +91,7 @@ describe('programs', () => {
   ])('liveness of %s: exit %i', async (state, exit) => {
     const code = `${state};
       observe({ electionTimeoutMs: 50, ...(!isFirst && { role: 'follower' }) });`;
-    expect((await play(code, { invariants: ['raft/liveness'] })).exit).toBe(exit);
+    expect((await play(code, { invariants: ['raft/liveness'], skip: OF_COMMITS })).exit).toBe(exit);
   });
 
   test('liveness waits for a long timeout that a server reports after its start', async () => {

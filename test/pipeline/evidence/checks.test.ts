@@ -4,18 +4,15 @@ import { findDisagreement } from '../../../invariants/history/eventual/final-rea
 import { undecidedFacts } from '../../../invariants/history/index.ts';
 import { NotSimulatedError, runFact, tallyOf, type Tally } from '../../../sim/engine/index.ts';
 import { coveredBy, warningsOf, type Covered } from '../../../sim/evidence/index.ts';
-import { changed, subject } from '../../../sim/load/run/index.ts';
+import { subject } from '../../../sim/load/run/index.ts';
 import { begin } from '../../../sim/pipeline/index.ts';
-import { skippingUnlisted } from '../../../sim/pipeline/narrowed.ts';
-import { setting } from '../../../sim/scenario/index.ts';
 import { unlessLimited } from '../../../sim/search/strategies/added-time.ts';
 import type { Playing, Repeater, Run } from '../../../sim/search/strategies/player.ts';
 import { classProject } from '../../classes/project.ts';
 import { temporaryFolder } from '../../cli/harness.ts';
 import { slow } from '../../helpers/slow.ts';
-import { APP, RAFT, run, schism, verdictOf, type Example } from '../../reasons/example.ts';
-import { causalStore, listing, slipping } from '../../reasons/examples/checks.ts';
-import { ALONE, own } from '../../reasons/examples/modules.ts';
+import { APP, RAFT, run, verdictOf, type Example } from '../../reasons/example.ts';
+import { causalStore, slipping } from '../../reasons/examples/checks.ts';
 import { cellOf, gapsOf } from '../table/results.ts';
 
 const root = temporaryFolder();
@@ -41,7 +38,7 @@ test('each check has one ending in each run', async () => {
   const { checks = {} }: Covered = JSON.parse(/^\{.*/m.exec(text)?.[0] ?? '').covered;
   const { held = 0, nothingToCheck = 0 } = checks['consensus/agreement'] ?? {};
   expect([held > 0, held + nothingToCheck]).toEqual([true, 6]);
-  expect([checks['nodes/a'], checks['nodes/b']]).toEqual([{ off: 6 }, { off: 6 }]);
+  expect([checks['nodes/a'], checks['nodes/b']]).toEqual([{ off: 6 }, { held: 6 }]);
 });
 
 test('the facts of an earlier journal add up with those of today', () => {
@@ -53,7 +50,6 @@ test('the facts of an earlier journal add up with those of today', () => {
   const tally = tallyOf([...earlier, 'runs', ...today]);
   expect(coveredBy(tally).untested).toEqual([invariant]);
   expect(warningsOf(raft.scenario, tally).map(({ code, data }) => [code, data['runs']])).toEqual([
-    ['voting-rule-broken', 1],
     ['check-ended-early', 2],
   ]);
 });
@@ -113,32 +109,6 @@ slow('a history of programs that `causal` cannot decide is told with its reason'
   });
 });
 
-slow('the lines of the remedy close the gap of a list', async () => {
-  const fields = { invariants: ['consensus/agreement'], ...STRICT };
-  const verdict = await verdictOf(listing(fields), root);
-  expect(verdict.outcome).toBe('inconclusive');
-  const line = "invariants: ['consensus/agreement', 'nodes/one-decision']";
-  expect(gapsOf(verdict).map(({ data }) => data['lines'])).toEqual([[line]]);
-  const invariants = ['consensus/agreement', 'nodes/one-decision'];
-  expect(await cell(listing({ ...fields, invariants }))).toBe('passed');
-});
-
-slow.each([
-  [false, 'passed'],
-  [true, 'inconclusive'],
-])('an exhaustive search has that gap too: under strict %s it is %s', async (strict, outcome) => {
-  const source = `export const protocol = {
-      name: 'own', durable: [], takesPuts: false, onMessage: {}, onRequest() {},
-      start: (_durable, _options, effects) => (effects.setTimer('go', 10, 20), { hasFired: false }),
-      onTimer: { go: (state) => void (state.hasFired = true) },
-      observe: () => ({ log: null }),
-    };
-    export const invariants = { right: () => true, wrong: ([state]) => !state.hasFired };`;
-  const scenario = { ...ALONE, invariants: ['nodes/right'], strict };
-  const example = schism('search --strategy exhaustive', scenario, own(source));
-  expect(await cell(example)).toBe(`${outcome} defaults-unchecked`);
-});
-
 test('too few final reads are no checker that gives up', () => {
   const read = { client: 'c1', input: { type: 'read', key: 'x' }, output: 1 };
   const why = findDisagreement([{ ...read, outcome: 'ok', invokedAt: 1, completedAt: 2 }], 0);
@@ -146,14 +116,6 @@ test('too few final reads are no checker that gives up', () => {
   expect(undecidedFacts(invariant, why as string)).toEqual([
     runFact('check-outcome', { invariant, outcome: 'lacks', cause: 'final-reads' }),
   ]);
-});
-
-test('a list for a built-in protocol is no gap, and one that Schism has written has none', () => {
-  const narrow = changed(raft, setting({ invariants: ['raft/election-safety'], ...STRICT }));
-  const off = { invariant: 'raft/log-matching', outcome: 'off', cause: 'unlisted' } as const;
-  expect(warningsOf(narrow.scenario, tallyOf(['runs', runFact('check-outcome', off)]))).toEqual([]);
-  expect(narrow.prepare('1').world.unlisted).not.toEqual([]);
-  expect(skippingUnlisted(narrow).prepare('1').world.unlisted).toEqual([]);
 });
 
 slow.each([

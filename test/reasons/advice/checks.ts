@@ -1,8 +1,6 @@
 /** The advice for checks that are off, undecided or blind. */
-import { causalStore, sometimesBusy, listing } from '../examples/checks.ts';
+import { causalStore, sometimesBusy, unfit } from '../examples/checks.ts';
 import { gone, type Advice } from './row.ts';
-
-const [AGREEMENT, OWN_RULE] = ['consensus/agreement', 'nodes/one-decision'];
 
 export const ofChecks: Advice = {
   'checker-gave-up': [gone('without deletes', causalStore(0))],
@@ -12,8 +10,5 @@ export const ofChecks: Advice = {
   'decisions-all-alike': 'names no setting',
   'vote-for-null': 'names no setting',
   'command-always-threw': 'names no setting',
-  'defaults-unchecked': [
-    gone('with all of them named', listing({ invariants: [AGREEMENT, OWN_RULE] })),
-    gone('with the others skipped', listing({ invariants: [AGREEMENT], skip: [OWN_RULE] })),
-  ],
+  'fields-unfit': [gone('with `skip`', unfit({ skip: ['consensus/same-data'] }))],
 };

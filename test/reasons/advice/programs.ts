@@ -2,7 +2,7 @@
 import { restarting, writing } from '../../pipeline/table/corrected-programs.ts';
 import { APP, IDLE, run, search, type Example, type Files } from '../example.ts';
 import { trying } from '../examples/entry-points.ts';
-import { OWN } from '../examples/modules.ts';
+import { electingItself, own, OWN } from '../examples/modules.ts';
 import { app, PAUSE, service, SERVICE } from '../examples/programs.ts';
 import { fitting, gone, type Advice, type Case } from './row.ts';
 
@@ -193,6 +193,10 @@ export const ofPrograms: Advice = {
   'raft-vote-changed': 'names no setting',
   'raft-votes-missing': 'names no setting',
   'raft-old-term-committed': 'names no setting',
+  'raft-only-elects': 'names no setting',
+  'raft-step-unexplained': [
+    gone('with `skip`', run({ ...OWN, skip: ['raft/leader-has-votes'] }, own(electingItself))),
+  ],
   'counted-not-stored': 'names no setting',
   'raft-no-server': 'names no setting',
   'raft-no-leader': [stopping(...reporting("role: 'follower', log: []", 'election-safety'))],

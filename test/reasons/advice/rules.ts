@@ -1,5 +1,5 @@
 /** The advice about rules and invariants that had nothing to judge. */
-import { sequencer } from '../../classes/sequencer.ts';
+import { sequencer, waitingForHours } from '../../classes/sequencer.ts';
 import { rollCall } from '../../pipeline/table/corrected-subjects.ts';
 import { tickets } from '../../pipeline/table/sources.ts';
 import { APP, IDLE, RAFT, run, schism, search, type Example } from '../example.ts';
@@ -27,12 +27,6 @@ const promisingOnce = `export default (host) => {
   const promise = () => host.send('n1', { ballot: ++state.promised });
   if (performance.now() === 0) setTimeout(promise, 100);
   return { receive() {}, observe: () => state };
-};`;
-
-const decidingAlone = `export default () => {
-  const decisions = [];
-  setTimeout(() => decisions.push(1), 100);
-  return { receive() {}, observe: () => ({ decisions, promised: 0, accepted: [] }) };
 };`;
 
 /** A class that observes these fields. `done` is true in one run of a hundred. */
@@ -87,26 +81,23 @@ export const ofRules: Advice = {
     ),
   ],
   'progress-left-open': [
-    fitting(
-      'without `electorates`',
-      search(24, { ...OWN, options: { flaw: 'throws' } }, own(sequencer)),
-      {
-        says: ['observe `electorates`'],
-      },
-    ),
+    fitting('without `electorates`', search(24, OWN, own(waitingForHours)), {
+      says: ['observe `electorates`'],
+    }),
     fitting(
       'with `electorates`',
       search(
         24,
-        { ...OWN, options: { flaw: 'throws' } },
-        own(sequencer.replace('({ decisions })', '({ decisions, electorates: [host.nodes] })')),
+        OWN,
+        own(
+          waitingForHours.replace('({ decisions })', '({ decisions, electorates: [host.nodes] })'),
+        ),
       ),
       { omits: ['observe `electorates`'] },
     ),
   ],
   'stall-excused': 'names its cause',
   'progress-check-cut': 'names its cause',
-  'stalled-on-further-requests': 'names no setting',
   'idle-member-stays-behind': [
     gone(
       'with `skip`',
@@ -273,9 +264,6 @@ export const ofRules: Advice = {
         omits: ['duration', 'max_events'],
       },
     ),
-  ],
-  'voting-rule-broken': [
-    gone('with `skip`', run({ ...OWN, skip: ['consensus/voting'] }, own(decidingAlone))),
   ],
   'symbol-not-compared': 'names no setting',
 };

@@ -1,6 +1,6 @@
 /** Checks that are off, undecided or blind. */
 import { tickets } from '../../pipeline/table/sources.ts';
-import { search, type Example, type Examples } from '../example.ts';
+import { run, search, type Example, type Examples } from '../example.ts';
 import { ALONE, own, OWN } from './modules.ts';
 
 /** A store on one node. It confirms a delete, and keeps the key. */
@@ -25,17 +25,6 @@ export function causalStore(deletes: number, fields: object = {}): Example {
 }
 
 /** All nodes agree, and each has a rule of its own. */
-const AGREEING = `export default (host) => {
-    const decisions = [];
-    setTimeout(() => decisions.push('x'), 10);
-    return { receive() {}, observe: () => ({ decisions }) };
-  };
-  export const invariants = { 'one decision': (all) => all.every((one) => !one.decisions[1]) };`;
-
-export function listing(fields: object): Example {
-  return search(4, { ...OWN, ...fields }, own(AGREEING));
-}
-
 /** Its check looks only at the end of a run. In some runs a timer fires all the time. */
 export function sometimesBusy(fields: object): Example {
   const source = `${tickets('right')}
@@ -117,6 +106,11 @@ export function slipping(slip: string, fields: object = {}): Example {
   return search(12, { ...ALONE, options: { slip }, ...fields }, own(SLIPPING));
 }
 
+export function unfit(fields: object = {}): Example {
+  const observe = "observe: () => ({ decisions: [1], lastApplied: 'first', appliedData: {} })";
+  return run({ ...OWN, ...fields }, own(`export default () => ({ receive() {}, ${observe} });`));
+}
+
 export const ofChecks: Examples = {
   'checker-gave-up': causalStore(0.2),
   'check-cut-short': sometimesBusy({ max_events: 500 }),
@@ -125,5 +119,5 @@ export const ofChecks: Examples = {
   'decisions-all-alike': slipping('alike'),
   'vote-for-null': slipping('null'),
   'command-always-threw': slipping('asserts'),
-  'defaults-unchecked': listing({ invariants: ['consensus/agreement'] }),
+  'fields-unfit': unfit(),
 };

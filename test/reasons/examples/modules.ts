@@ -1,5 +1,5 @@
 /** Protocols, classes and state machines of a user's own. */
-import { sequencer } from '../../classes/sequencer.ts';
+import { sequencer, waitingForHours } from '../../classes/sequencer.ts';
 import { ALWAYS_LYING, BAD_SEAL, claiming, withLie } from '../../classes/signer.ts';
 import { rollCall } from '../../pipeline/table/corrected-subjects.ts';
 import { tickets } from '../../pipeline/table/sources.ts';
@@ -22,7 +22,7 @@ const multiplying = `
   protocol.onTimer.sell = (_state, effects) => flood(effects);
   protocol.onMessage.Hi = (_state, _from, _message, effects) => flood(effects);`;
 
-const electingItself = `export default (host) => {
+export const electingItself = `export default (host) => {
   const state = { role: 'follower', term: 0, votedFor: null, commitIndex: 0, log: [] };
   setTimeout(() => Object.assign(state, { role: 'candidate', term: 1, votedFor: host.id }), 100);
   if (host.id === 'n1') setTimeout(() => (state.role = 'leader'), 200);
@@ -56,10 +56,6 @@ export const learningLazily = `export default (host) => {
     observe: () => ({ decisions }),
   };
 };`;
-
-const takingOneProbe = `let probes = 0; ${sequencer}`
-  .replace("flaw === 'idle'", "(key === 'progress' && ++probes > 1)")
-  .replace('({ decisions })', '({ decisions, quorum: 3 })');
 
 const floodingStall = `export default (host) => {
   setInterval(() => host.send(host.id, { type: 'Again' }), 1);
@@ -97,13 +93,8 @@ export const ofModules: Examples = {
     ),
   ),
   'progress-stalled': search(24, { ...OWN, options: { flaw: 'forgets-n3' } }, own(sequencer)),
-  'progress-left-open': search(24, { ...OWN, options: { flaw: 'throws' } }, own(sequencer)),
+  'progress-left-open': search(24, OWN, own(waitingForHours)),
   'idle-member-stays-behind': search(100, OWN, own(learningLazily)),
-  'stalled-on-further-requests': search(
-    64,
-    { ...OWN, invariants: ['liveness/every-member-decides'] },
-    own(takingOneProbe),
-  ),
   'progress-check-cut': search(24, OWN, own(floodingStall)),
   'violated-while-node-down': search(64, OWN, own(rollCall(3, undefined))),
   'time-not-modelled': schism(EXHAUST, ALONE, own(right)),
@@ -116,6 +107,7 @@ export const ofModules: Examples = {
   'known-failure': run(KNOWN, own(wrong)),
   'not-deterministic': search(32, OWN, sharingCounter),
   'raft-votes-missing': run(OWN, own(electingItself)),
+  'raft-step-unexplained': run(OWN, own(electingItself)),
   'counted-not-stored': run(OWN, own(votingEarly)),
   'stop-unexplained': run(
     { ...ALONE, faults: [{ at: '1s', disk: { nodes: ['n1'], problem: 'failing' }, for: '1s' }] },
@@ -123,14 +115,6 @@ export const ofModules: Examples = {
       const check = () => { throw new Error('a gap'); };
       setTimeout(() => host.disk.write(1).catch(() => setTimeout(check, 100)), 1500);
       return { receive() {}, observe: () => ({ decisions: [1] }) };
-    };`),
-  ),
-  'voting-rule-broken': run(
-    OWN,
-    own(`export default () => {
-      const decisions = [];
-      setTimeout(() => decisions.push(1), 100);
-      return { receive() {}, observe: () => ({ decisions, promised: 0, accepted: [] }) };
     };`),
   ),
   'lies-unsigned': run({ ...OWN, ...ALWAYS_LYING }, own(claiming('signature.tag', 'true'))),

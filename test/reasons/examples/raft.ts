@@ -36,6 +36,7 @@ export const ofRaft: Examples = {
   }),
   'raft-term-lost': reporting(election(1), [{ at: '500ms', crash: 'b', for: '10ms' }]),
   'raft-vote-changed': reporting([...election(1), ['b', { votedFor: null }]]),
+  'raft-only-elects': reporting(election(1)),
   'raft-commit-on-minority': reporting([...election(1), ['a', { log }], commit]),
   'raft-entry-lost': reporting([...replicated, commit, ['b', { log: [] }]]),
   'raft-old-term-committed': reporting([

@@ -88,6 +88,15 @@ export function probesFor(kind: KindOfNodes): Readonly<Record<ScenarioKey, Probe
       value: true,
       given: { duration: '2s', beyond_tolerance: true, cluster_config: { failure_tolerance: 1 } },
     },
+    'network_assumptions.random_lies': {
+      value: false,
+      given: {
+        duration: '2s',
+        beyond_tolerance: true,
+        cluster_config: { failure_tolerance: 1 },
+        network_assumptions: { byzantine: true },
+      },
+    },
     // It states the default, so it only has to be accepted.
     'network_assumptions.shared_messages': {
       value: false,

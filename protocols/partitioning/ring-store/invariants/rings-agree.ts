@@ -9,7 +9,7 @@ export const ringsAgree: Invariant = {
   id: 'consistent-hashing/rings-agree',
   title: 'while nodes stay down, the others come to know the same ring',
   source: 'DeCandia et al. 2007, §4.8.1',
-  isAddition: true,
+  needsEveryLink: true,
   kind: 'eventually',
   needsOnlyQuorum: true,
   deadlineMs: (_cluster, world) => (world ? Math.ceil(deadlineUs(world) / 1000) : 0),

@@ -42,7 +42,6 @@ export function progressOf(
   return {
     ...facts,
     kind: 'eventually',
-    isAddition: true,
     holdsOnceJudged: true,
     needsOnlyQuorum: false,
     deadlineMs: (cluster, world) => deadlineMs(work, cluster, world),

@@ -4,12 +4,7 @@
  * with the rest.
  */
 import type { Scenario } from '../../../scenario/index.ts';
-import {
-  withEventLimitOf,
-  withInvariants,
-  type VariantRun,
-  type VariantRunner,
-} from './variant-runner.ts';
+import { withEventLimitOf, type VariantRun, type VariantRunner } from './variant-runner.ts';
 
 export interface Comparison {
   /** The last run with the fault. */
@@ -42,7 +37,7 @@ export function compare(
   let asked = runner.invariantsOf(withFault);
   let control: VariantRun | null = null;
   for (let round = 0; ; round++) {
-    const run = runner.run(withInvariants(tried, asked));
+    const run = runner.run(runner.withInvariants(tried, asked));
     const isOver = round === MAX_ROUNDS || runner.spent > MAX_EVENTS;
     // A run that ended before the fault was over proves nothing.
     const isTested = run.held > 0 && (run.isComplete || run.measured.endMs > runner.faultWindow.to);
@@ -61,7 +56,7 @@ export function compare(
     }
     const { consistency_requirement: _, invariants: _chosen, ...free } = withFault;
     const left = asked.filter((id) => !alsoInControl.includes(id));
-    // If the scenario's invariants are not exercised, fall back on the protocol's defaults.
+    // If the scenario's level is not exercised, fall back on the protocol's own.
     const others = runner.invariantsOf(free).filter((id) => !alsoInControl.includes(id));
     const next = run.violated !== null && left.length > 0 ? left : others;
     const isStuck = next.length === 0 || (run.violated === null && isSame(next, asked));
@@ -96,7 +91,7 @@ function violatedControl(
   let run: VariantRun | null = null;
   for (const seed of [runner.seed, `${runner.seed}/again`]) {
     for (const control of controls) {
-      run = runner.run(withEventLimitOf(withInvariants(control, asked), failing), seed);
+      run = runner.run(withEventLimitOf(runner.withInvariants(control, asked), failing), seed);
       if (run.violated !== null) return run;
     }
   }

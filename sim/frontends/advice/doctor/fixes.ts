@@ -15,7 +15,6 @@ import type { Remedy } from './finding.ts';
 import { withOtherProtocols } from './other-protocols.ts';
 import {
   withEventLimitOf,
-  withInvariants,
   describeOutcome,
   type VariantRun,
   type VariantRunner,
@@ -73,7 +72,7 @@ export function runIfFixed(
   const isOther = run.violated !== null && run.violated !== failing.violated;
   const judged =
     isOther && failing.violated !== null
-      ? runner.run(withInvariants(scenario, [failing.violated]), failing.seed)
+      ? runner.run(runner.withInvariants(scenario, [failing.violated]), failing.seed)
       : run;
   if (judged.violated !== null || !judged.isComplete) return null;
   const verdict = judged.measured.verdicts.find(({ id }) => id === failing.violated);
@@ -135,7 +134,7 @@ class Trial {
     const { runner, failing } = this;
     const { violated } = failing;
     if (violated === null || about === 'protocol') return true;
-    const asked = withInvariants(scenario, [violated]);
+    const asked = runner.withInvariants(scenario, [violated]);
     const passes = (other: Scenario, seed: string) => runner.run(other, seed).violated === null;
     return (
       this.otherRuns.every((other) => passes(withEventLimitOf(asked, other), other.seed)) &&

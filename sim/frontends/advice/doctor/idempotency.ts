@@ -58,16 +58,20 @@ export function idempotency(runner: VariantRunner): Finding {
 
 /** Runs with duplicates and retries. The control has the same message loss and the same crash. */
 function withDuplicates(runner: VariantRunner, kind: (typeof operationKinds)[number]): Comparison {
-  const { scenario, entry } = runner;
+  const { scenario } = runner;
   const clients = Math.max(2, Math.min(5, scenario.workload?.clients ?? 3));
-  const own = scenario.invariants ?? entry.invariants.map(({ id }) => id);
+  const levels = runner.catalogue.historyInvariants.flatMap(({ id }) =>
+    id === EXACTLY_ONCE ? [] : id,
+  );
   const { duplicate, loss } = scenario.network_assumptions;
   const network = { ...runner.faultFreeNetwork, loss: Math.max(loss, 0.05) };
   const change = {
     workload: workloadConfig.parse({ clients, operations: kind }),
-    ...(kind === 'counter' || kind === 'list-append'
-      ? { invariants: [...new Set([...own, EXACTLY_ONCE])] }
-      : {}),
+    // A repeated effect breaks the level of consistency too, but this check names the cause.
+    ...((kind === 'counter' || kind === 'list-append') && {
+      invariants: [...(scenario.invariants ?? []), EXACTLY_ONCE],
+      skip: [...(scenario.skip ?? []), ...levels],
+    }),
   };
   const twice = { ...network, duplicate: Math.max(duplicate, 0.1) };
   const withFault = { ...change, network_assumptions: twice };

@@ -69,6 +69,6 @@ function movedTo(entry: ProtocolEntry, scenario: Scenario, violated: string): Sc
     protocol: entry.name,
     mutants: [],
     options: Object.fromEntries(known),
-    ...(isKnown ? { invariants: [violated, ...entry.invariants.map(({ id }) => id)] } : {}),
+    ...(isKnown ? { invariants: [violated] } : {}),
   };
 }

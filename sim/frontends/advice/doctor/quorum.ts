@@ -22,7 +22,6 @@ import {
 import { groupOf, quorumsOf } from './groups.ts';
 import {
   summarizeOutcome,
-  withInvariants,
   describeOutcome,
   type VariantRun,
   type VariantRunner,
@@ -89,7 +88,7 @@ function controlOf(
   const rest = runner.invariantsOf(scenario).filter((id) => id !== original.violated);
   return {
     how: `original run, ignoring ${original.violated}`,
-    run: runner.run(withInvariants(scenario, rest)),
+    run: runner.run(runner.withInvariants(scenario, rest)),
   };
 }
 

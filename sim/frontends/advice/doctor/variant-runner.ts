@@ -113,6 +113,13 @@ export class VariantRunner {
     };
   }
 
+  /** Returns the scenario with only these invariants. */
+  withInvariants(scenario: Scenario, invariants: readonly string[]): Scenario {
+    const { consistency_requirement: _, skip: _skip, ...rest } = scenario;
+    const named = { ...rest, invariants: [...invariants] };
+    return { ...named, skip: this.invariantsOf(named).filter((id) => !invariants.includes(id)) };
+  }
+
   /** The ids of the invariants that a run of `scenario` checks. */
   invariantsOf(scenario: Scenario): readonly string[] {
     const entry = this.catalogue.protocols.get(scenario.protocol) ?? this.entry;
@@ -173,12 +180,6 @@ function unitMs(scenario: Scenario): number {
 /** Limits the events to about twice those of an earlier run, enough to reproduce its violation. */
 export function withEventLimitOf(scenario: Scenario, { measured }: VariantRun): Scenario {
   return { ...scenario, max_events: Math.min(scenario.max_events, 2 * measured.events + 1000) };
-}
-
-/** Returns the scenario with only these invariants. */
-export function withInvariants(scenario: Scenario, invariants: readonly string[]): Scenario {
-  const { consistency_requirement: _, ...rest } = scenario;
-  return { ...rest, invariants: [...invariants] };
 }
 
 /** Describes the result of a run. */

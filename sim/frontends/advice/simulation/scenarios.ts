@@ -1,5 +1,4 @@
 /** Builds scenarios from a recommendation: one for normal operation, and one for each failure. */
-import { catalogue } from '../../../load/registry/index.ts';
 import { randomPartitions } from '../../../faults/index.ts';
 import { defaultAttemptMs, scenarioSchema, type ScenarioInput } from '../../../scenario/index.ts';
 import { retryOf, type Advice, type Setup, type Trial } from '../../../advisor/index.ts';
@@ -90,11 +89,6 @@ export function lasts(fault: Trial['faults'][number]): boolean {
   return fault.request === undefined;
 }
 
-function invariantsOf({ protocol, without = [], more = [] }: Setup): string[] {
-  const all = catalogue.protocols.get(protocol)?.invariants ?? [];
-  return [...all.map(({ id }) => id).filter((id) => !without.includes(id)), ...more];
-}
-
 /** The unit of all durations: the recommended timeout, but at least 150 ms. */
 function unitMs({ configuration }: Advice, { durationFactor = 1 }: Setup): number {
   return durationFactor * Math.max(150, configuration.timeout_ms);
@@ -114,7 +108,8 @@ function baseScenario(advice: Advice, setup: Setup, durationMs: number): Scenari
     },
     network_assumptions: { latency_ms: latencyMs, byzantine },
     ...(setup.level === undefined ? {} : { consistency_requirement: setup.level }),
-    ...(setup.without === undefined ? {} : { invariants: invariantsOf(setup) }),
+    ...(setup.more && { invariants: [...setup.more] }),
+    ...(setup.without && { skip: [...setup.without] }),
     workload: {
       clients: CLIENTS,
       operations: setup.operations ?? 'register',

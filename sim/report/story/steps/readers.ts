@@ -2,7 +2,7 @@
 import { isAbridged, type Holdings } from '../../../../protocols/common/index.ts';
 import { multiPaxosHoldings } from '../../../../protocols/multi-paxos/index.ts';
 import { pbftHoldings } from '../../../../protocols/pbft/index.ts';
-import type { World } from '../../../engine/index.ts';
+import type { WithClassDetails, World } from '../../../engine/index.ts';
 import { list } from '../../../faults/index.ts';
 import { epochWord, namedEpoch, ranges } from '../format.ts';
 import { groupBy } from '../group-by.ts';
@@ -105,6 +105,7 @@ function summaryChange(before: string, now: string): string {
 
 /** Other protocols have terms too. */
 export function isRaft({ protocol, config }: World): boolean {
+  if ((protocol as WithClassDetails).isRaft === true) return true;
   const isChecked = config.invariants.some(
     ({ id, isOnDemand }) => id.startsWith('raft/') && !isOnDemand,
   );

@@ -4,6 +4,7 @@
 import { World, type Violation } from '../../../engine/index.ts';
 import { Draft, migrated, type Catalogue, type Prepared } from '../../../scenario/index.ts';
 import {
+  withChecksOf,
   beginLike,
   joinParts,
   Recorder,
@@ -55,8 +56,9 @@ function fork(request: ForkRequest, version: string, known?: Catalogue): WorkerA
   const { header, before } = request;
   const { file } = header.scenario;
   const { text } = migrated(Draft.of(header.scenario.text));
-  const prepared = prepareText(text, file, header.seed, known);
-  if (typeof prepared === 'string') return failed(prepared);
+  const today = prepareText(text, file, header.seed, known);
+  if (typeof today === 'string') return failed(today);
+  const prepared = header.engine === version ? today : withChecksOf(request.end, today);
   const parts: Uint8Array[] = [];
   const about = { engine: version, file, text, mutants: header.mutants };
   const draws = [request.start, ...before, ...request.after].flatMap((one) => one.draws ?? []);

@@ -18,7 +18,7 @@ export interface ForkRequest {
   readonly end?: RunEnd | undefined;
 }
 
-export type RunEnd = Pick<TraceFooter, 'counters' | 'endsFaults'>;
+export type RunEnd = Pick<TraceFooter, 'counters' | 'endsFaults' | 'verdicts'>;
 
 /** Runs a scenario that the user has edited. */
 export interface RunRequest {

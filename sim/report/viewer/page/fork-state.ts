@@ -77,7 +77,9 @@ export async function runFork(pane: TracePane): Promise<void> {
     edits: edits.value,
     onward: onward.value,
     after: onward.value === 'follow' ? store.slice(at + 1, store.count) : [],
-    end: footer ? { counters: footer.counters, endsFaults: footer.endsFaults } : undefined,
+    end: footer
+      ? { counters: footer.counters, endsFaults: footer.endsFaults, verdicts: footer.verdicts }
+      : undefined,
   });
   isRunning.value = false;
   take(answer, `fork at ${at}`, at, true);

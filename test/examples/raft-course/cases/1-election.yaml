@@ -11,6 +11,14 @@ invariants:
   - always/does-nothing-forbidden
   - always/does-what-is-required
   - programs/no-uncaught-error
+skip:
+  - always/commits-only-what-is-safe
+  - always/applies-each-entry-once
+  - raft/election-safety
+  - raft/leader-append-only
+  - raft/log-matching
+  - raft/leader-completeness
+  - raft/state-machine-safety
 faults: {}
 machine: mild
 network_assumptions: { latency_ms: 1, spread: 0 }

@@ -11,6 +11,14 @@ invariants:
   - always/does-nothing-forbidden
   - always/does-what-is-required
   - programs/no-uncaught-error
+skip:
+  - always/commits-only-what-is-safe
+  - always/applies-each-entry-once
+  - raft/election-safety
+  - raft/leader-append-only
+  - raft/log-matching
+  - raft/leader-completeness
+  - raft/state-machine-safety
 faults:
   - { at: 100ms, crash: raft, for: 10ms }
   - { at: 1s, crash: raft, for: 10ms }

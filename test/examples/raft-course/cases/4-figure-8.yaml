@@ -13,6 +13,12 @@ invariants:
   - always/commits-only-what-is-safe
   - always/applies-each-entry-once
   - programs/no-uncaught-error
+skip:
+  - raft/election-safety
+  - raft/leader-append-only
+  - raft/log-matching
+  - raft/leader-completeness
+  - raft/state-machine-safety
 faults: {}
 machine: mild
 network_assumptions: { latency_ms: 1, spread: 0 }

@@ -12,6 +12,13 @@ invariants:
   - always/does-what-is-required
   - always/applies-each-entry-once
   - programs/no-uncaught-error
+skip:
+  - always/commits-only-what-is-safe
+  - raft/election-safety
+  - raft/leader-append-only
+  - raft/log-matching
+  - raft/leader-completeness
+  - raft/state-machine-safety
 faults: {}
 machine: mild
 network_assumptions: { latency_ms: 1, spread: 0 }

@@ -13,6 +13,13 @@ invariants:
   - raft/liveness
   - always/a-leader-stays
   - programs/no-uncaught-error
+skip:
+  - always/equal-logs-give-equal-counters
+  - always/applied-entries-are-compacted
+  - raft/leader-append-only
+  - raft/log-matching
+  - raft/leader-completeness
+  - raft/state-machine-safety
 faults:
   partition: true
   one-way: true

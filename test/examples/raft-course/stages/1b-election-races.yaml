@@ -11,6 +11,11 @@ programs:
 invariants:
   - raft/election-safety
   - programs/no-uncaught-error
+skip:
+  - raft/leader-append-only
+  - raft/log-matching
+  - raft/leader-completeness
+  - raft/state-machine-safety
 faults:
   - { at: 0ms, duplicate: 0.3 }
 allowed_faults: [loss, duplicate, delay]

@@ -26,6 +26,11 @@ invariants:
   - always/equal-logs-give-equal-counters
   - eventually/every-server-catches-up
   - programs/no-uncaught-error
+skip:
+  - always/a-leader-stays
+  - always/applied-entries-are-compacted
+  - programs/linearizable
+  - programs/operations-end
 faults:
   partition: true
   one-way: true

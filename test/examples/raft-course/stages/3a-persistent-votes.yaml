@@ -10,6 +10,11 @@ programs:
 invariants:
   - raft/election-safety
   - programs/no-uncaught-error
+skip:
+  - raft/leader-append-only
+  - raft/log-matching
+  - raft/leader-completeness
+  - raft/state-machine-safety
 faults: [crash]
 network_assumptions: { latency_ms: 80, spread: 1 }
 duration: 3s

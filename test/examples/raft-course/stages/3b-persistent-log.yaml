@@ -22,6 +22,11 @@ invariants:
   - raft/commit-on-majority
   - always/equal-logs-give-equal-counters
   - programs/no-uncaught-error
+skip:
+  - always/a-leader-stays
+  - always/applied-entries-are-compacted
+  - programs/linearizable
+  - programs/operations-end
 faults:
   partition: true
   one-way: true

@@ -19,6 +19,9 @@ invariants:
   - raft/committed-entry-stays
   - raft/commit-on-majority
   - programs/no-uncaught-error
+skip:
+  - programs/linearizable
+  - programs/operations-end
 faults:
   partition: true
   one-way: true

@@ -27,6 +27,10 @@ invariants:
   - always/applied-entries-are-compacted
   - eventually/every-server-catches-up
   - programs/no-uncaught-error
+skip:
+  - always/a-leader-stays
+  - programs/linearizable
+  - programs/operations-end
 faults:
   partition: true
   one-way: true

@@ -25,6 +25,10 @@ invariants:
   - always/equal-logs-give-equal-counters
   - programs/linearizable
   - programs/no-uncaught-error
+skip:
+  - always/a-leader-stays
+  - always/applied-entries-are-compacted
+  - programs/operations-end
 faults:
   - { at: 0ms, replay-old: { probability: 0.3, between: [client-1, client-2] } }
 allowed_faults:

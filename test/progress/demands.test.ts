@@ -1,4 +1,4 @@
-/** A test of a user's code that passed without the newer demands still passes. All use seed 1. */
+/** What the checks of progress demand of a user's code, and what they excuse. All use seed 1. */
 import { expect } from 'vitest';
 import { classProject } from '../classes/project.ts';
 import { slow } from '../helpers/slow.ts';
@@ -30,16 +30,18 @@ slow('no command of a check comes twice', async () => {
   const once = "if (decisions.includes(key + value)) throw new TypeError('twice');";
   const { code, text } = await search(sequencer(once), NAMED, RUNS);
   expect(code, text).toBe(0);
-  expect(text).not.toContain('further requests');
 });
 
-slow.each([
-  ['a stall', 'if (probes > 3) return false;'],
-  ['an exception', 'if (probes > 3) null.field;'],
-])('%s that only further requests reach is a warning', async (_, onProbe) => {
-  const { code, text } = await search(sequencer(onProbe), NAMED, RUNS);
-  expect(code, text).toBe(0);
-  expect(text).toContain('when it got further requests');
+slow('a stall that only further requests reach fails', async () => {
+  const { code, text } = await search(sequencer('if (probes > 3) return false;'), NAMED, RUNS);
+  expect(code, text).toBe(1);
+  expect(text).toContain('✗ liveness/every-member-decides');
+});
+
+slow('an exception that only further requests reach is reported', async () => {
+  const { code, text } = await search(sequencer('if (probes > 3) null.field;'), NAMED, RUNS);
+  expect(code, text).toBe(2);
+  expect(text).toContain('TypeError');
 });
 
 slow('an excused stall is told, although the test names no check', async () => {
@@ -66,7 +68,8 @@ slow('a monitor that waits for a healthy quorum cannot end the test without one'
   const faults = [{ at: '1s', crash: ['n1', 'n2', 'n3'] }];
   const keys = { faults, skip: ['consensus/agreement'] };
   const { code, text } = await run(sequencer('', monitor), keys);
-  expect(code, text).toBe(0);
+  expect(code, text).toBe(3);
+  expect(text).toContain('no run gave own/liveness enough time');
 });
 
 slow.each(['progress-check-cut', 'progress-check-cut: liveness/every-member-decides'])(
