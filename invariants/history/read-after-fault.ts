@@ -40,8 +40,9 @@ export function readFacts(
   fault: LastFault,
 ): RunFact[] {
   if (!history.some(({ outcome }) => outcome === 'ok')) return [];
-  const lastRead = isJudged ? history.findLast(isConfirmedRead) : undefined;
+  const lastRead = history.findLast(isConfirmedRead);
   if (lastRead === undefined) return ['has-history'];
+  if (!isJudged) return ['has-history', 'has-unchecked-read'];
   const followsFault = fault.event >= 0 && (lastRead.invokeEvent ?? -1) >= fault.event;
   return ['has-history', followsFault ? 'has-read-after-fault' : 'has-read'];
 }

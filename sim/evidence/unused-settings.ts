@@ -68,7 +68,9 @@ export function unmetNeeds(scenario: Scenario, tally?: Readonly<Tally>): Reason[
     const texts = Object.entries(keys).map(
       ([key, value]) => `\`${writeInline({ [key]: value })}\``,
     );
-    return reason('needs-unmet', { name, keys: texts });
+    // An option may only describe the system, but a mutant is there to be seen.
+    const asked = askedFor(scenario, name.startsWith('options.') ? [] : [name]);
+    return reason('needs-unmet', { name, keys: texts, ...asked });
   });
 }
 

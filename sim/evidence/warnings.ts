@@ -185,7 +185,7 @@ function historyGaps(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   if (!isTest) return [];
   const hasRead = tally['has-read'] || tally['has-read-after-fault'];
   const features = featuresOf(scenario, tally);
-  const asked = askedReads(scenario, features.generatedReads);
+  const asked = askedReads(scenario, features.generatedReads && !tally['has-unchecked-read']);
   if (tally['has-history'] && !hasRead) return [reason('history-no-read', { ...asked }, features)];
   if (tally['no-read-of-write'] && !tally['has-read-of-write']) {
     return [reason('history-writes-unread', { ...asked }, features)];
@@ -195,7 +195,7 @@ function historyGaps(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   return hasFaults ? [reason('history-no-read-after-fault', {}, features)] : [];
 }
 
-/** A workload that only writes leaves the default check of its history without a subject. */
+/** Without reads that it can check, the default check of a history only lacks a subject. */
 function askedReads(scenario: Scenario, hasReads: boolean): Asked {
   if (catalogue.protocols.has(scenario.protocol)) return {};
   const isRequired = scenario.consistency_requirement !== undefined;

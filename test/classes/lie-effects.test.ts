@@ -16,11 +16,10 @@ slow('a pass counts the lies that changed a node, and those that were verified',
 slow.each([
   ['JSON.stringify(signature)', 'host.verify(JSON.parse(seal), number)', 'not as text or bytes'],
   ['signature', 'true', 'may not call host.verify'],
-])('with the seal %s and the check %s, a strict test has a gap', async (seal, check, cause) => {
-  const { code, text } = await run(claiming(seal, check), STRICT);
+])('with the seal %s and the check %s, a test is inconclusive', async (seal, check, cause) => {
+  const { code, text } = await run(claiming(seal, check), ALWAYS_LYING);
   expect(code, text).toBe(3);
   expect(text.replaceAll(/\s+/g, ' ')).toContain(cause);
-  expect((await run(claiming(seal, check), { ...STRICT, strict: false })).code).toBe(0);
 });
 
 slow('an exception after a malformed lie only warns, and shows the line', async () => {

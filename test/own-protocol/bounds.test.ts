@@ -40,7 +40,10 @@ slow('a bug that needs a restart is found only if the model has one', async () =
 
 slow('a bug that needs two ballots is outside a model with one', async () => {
   const file = writeProject(folder, 'stubborn', stubborn);
-  expect((await searched(file, 'epochs=1')).code).toBe(0);
+  expect(await searched(file, 'epochs=1')).toMatchObject({
+    code: 3,
+    out: expect.stringContaining('bounds.epochs'),
+  });
   const found = search(file, { bounds: { epochs: 2 }, runs: 2000, jobs: 1, out });
   await expect(found).rejects.toThrow('paxos/agreement');
 });
@@ -62,14 +65,17 @@ slow('liveness is checked beyond the last epoch, and only with a quorum', async 
   const right = writeProject(folder, 'right', paxos + termination);
   expect((await searched(right, 'epochs=1', ...flags)).code).toBe(0);
   const stranded = await searched(right, 'crashes=3,epochs=1', ...flags);
-  expect(stranded.out).toContain('no run gave consensus/termination enough time');
+  // Its runs leave no quorum, so only an extra run tests the invariant.
+  expect(stranded.code, stranded.out).toBe(0);
 
   const waitsForAll = paxos.replace(
     'state.promises.length !== QUORUM',
     'state.promises.length < 3',
   );
   const wrong = writeProject(folder, 'wrong', waitsForAll + termination);
-  expect((await searched(wrong, 'crashes=0', ...flags.slice(0, -1))).code).toBe(0);
+  // Without crashes it is right, but its test names a fault that needs one.
+  const uncrashed = await searched(wrong, 'crashes=0', ...flags.slice(0, -1));
+  expect(uncrashed.out).toContain('inconclusive: the fault cut-broadcast hit nothing');
   expect((await searched(wrong, 'epochs=1')).out).toContain('✗ consensus/termination: ');
 });
 

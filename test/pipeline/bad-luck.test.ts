@@ -32,7 +32,7 @@ slow.each<[string, object]>([
   ['clients', { workload: { clients: 2 }, consistency_requirement: 'linearizable' }],
   [
     'a Byzantine node',
-    { protocol: 'pbft', cluster_config: { nodes: 4 }, network_assumptions: { byzantine: 1 } },
+    { protocol: 'pbft', cluster_config: { nodes: 4 }, network_assumptions: { byzantine: true } },
   ],
 ])('one run or one value suffices for %s', async (_, more) => {
   for (const seed of SEEDS) {
@@ -47,7 +47,8 @@ slow.each<[string, object]>([
 test('a fault that no run can give a target is inconclusive without a flag', async () => {
   const alone = { ...RAFT, duration: '1s', faults: ['dns', 'crash'] };
   expect(await searched(alone, 1)).toBe('inconclusive fault-hit-nothing');
-  expect(brief((await asserted(alone, 1)).verdict!)).toBe('inconclusive fault-hit-nothing');
+  const { verdict } = await asserted(alone, 1);
+  expect(verdict && brief(verdict)).toBe('inconclusive fault-hit-nothing');
 });
 
 test('what a single run lacks by its seed is thin evidence', async () => {
@@ -62,7 +63,11 @@ test('what a single run lacks by its seed is thin evidence', async () => {
 });
 
 slow('a violation in an extra run fails the test, and its trace replays', async () => {
-  const scenario = { ...RAFT, mutants: ['quorum-half'] };
+  const scenario = {
+    ...RAFT,
+    mutants: ['quorum-half'],
+    faults: [{ at: '1ms', isolate: 'n1', for: '5s' }],
+  };
   const runs = schedules(subject(scenario), { strategy: 'random-walk', scope: { horizon: 0 } });
   const property = fc.property(runs, (one) => one.holds());
   await inFolder(folder, async () => {
@@ -74,7 +79,7 @@ slow('a violation in an extra run fails the test, and its trace replays', async 
     const late = { ...RAFT, always: './rules.mjs', faults: [{ at: '9s', crash: 'n1' }] };
     const rules = "export const always = { 'all run': (nodes, { nowMs }) => nowMs < 9000 };";
     const file = writeScenario(late, { 'rules.mjs': rules });
-    const { out } = await schism(['search', file, '--runs', '1', '--seed', '1', '--json']);
+    const { out } = await schism(['search', file, '-n1', '-s1', '--json', '--strategy', 'pct']);
     const result = lastJson(out);
     expect(result).toMatchObject({ runs: 1, fastCheck: { path: null }, found: { run: 0 } });
     expect((await schism(['replay', result.found.trace])).out).toContain('always/all-run');

@@ -47,12 +47,17 @@ slow.each([
   ['a read that always fails', writing('SET a 1', 'LLEN a'), 'write-invalid'],
   ['a poison message', writing('INCRBY a many'), 'write-invalid'],
   ['a poison key', writing('LPUSH b 1', 'SET a 1', 'LPUSH a 1'), 'write-invalid'],
-  ['a stop at the tick after a failed write', stopsLater, 'stop-unexplained'],
-  ['a tag in the commands of a Raft', tagsCommands, 'symbol-not-compared'],
 ])('%s is a gap', async (_, { fields, files }, code) => {
   const under = (strict: unknown) => inNewFolder(run({ ...fields, strict }, files));
   expect(await under(false)).toMatchObject({ outcome: 'passed', warnings: [{ code }] });
   expect(brief(await under(true))).toBe(`inconclusive ${code}`);
+});
+
+slow.each([
+  ['a stop at the tick after a failed write', stopsLater, 'stop-unexplained'],
+  ['a tag in the commands of a Raft', tagsCommands, 'symbol-not-compared'],
+])('%s is inconclusive', async (_, { fields, files }, code) => {
+  expect(brief(await inNewFolder(run(fields, files)))).toBe(`inconclusive ${code}`);
 });
 
 slow('a refusal that is skipped is no gap', async () => {

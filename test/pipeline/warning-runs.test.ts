@@ -66,10 +66,14 @@ slow.each([
 slow('a property saves the run', async () => {
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
   const runs = schedules(
-    subject({ ...forgetful, protocol }, await import(pathToFileURL(protocol).href)),
+    subject(
+      { ...forgetful, protocol, skip: ['raft/liveness'] },
+      await import(pathToFileURL(protocol).href),
+    ),
   );
   const property = fc.asyncProperty(runs, async (run) => run.holds());
-  await fc.assert(property, { seed: 1, numRuns: 5, plugins: [plugin({ out })] });
+  const options = { seed: 1, numRuns: 5, plugins: [plugin({ out })] };
+  await expect(fc.assert(property, options)).rejects.toThrow("the role 'leader'");
   const [, story = ''] = /story: (.*)/.exec(warn.mock.calls.join('\n')) ?? [];
   warn.mockRestore();
   expect(readFileSync(story, 'utf8')).toMatch(LOST_TERM);

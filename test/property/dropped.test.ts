@@ -9,7 +9,7 @@ const folder = temporaryFolder();
 const base = { protocol: 'raft', mutants: ['quorum-half'] };
 const raft = subject({ ...base, cluster_config: { nodes: 3 } });
 const runs = schedules(raft, { strategy: 'pct', scope: { horizon: 4 } });
-const asserted = (property: fc.IProperty<any>, options: object = {}) =>
+const asserted = <T>(property: fc.IProperty<T>, options: object = {}) =>
   inFolder(folder, () => called(() => fc.assert(property, { seed: 1, numRuns: 8, ...options })));
 
 type Predicate = (run: Schedule) => boolean | void;

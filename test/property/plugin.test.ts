@@ -82,7 +82,7 @@ test('a property whose values are all examples is judged by those', () => {
 test('a property without runs keeps its own reporter, and prints nothing', async () => {
   const reported: boolean[] = [];
   const own = {
-    asyncReporter: async ({ failed }: fc.RunDetails<any>) => void reported.push(failed),
+    asyncReporter: async ({ failed }: fc.RunDetails<[number]>) => void reported.push(failed),
   };
   const property = fc.asyncProperty(fc.nat(), async (number) => number < 5);
   expect(await called(() => fc.assert(property, own))).toEqual({ outcome: 'passed', text: '' });

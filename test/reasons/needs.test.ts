@@ -80,17 +80,14 @@ test('a single run gets neither early snapshots nor crashes by itself', () => {
   expect(keys).toEqual({ options: { snapshot_threshold: 1 }, faults: ['crash'] });
 });
 
-slow.each([
-  [false, 0],
-  [true, 3],
-])('under strict: %s, a search without the needed clients exits with %i', async (strict, exit) => {
-  const input = JSON.stringify({ ...RAFT, mutants: ['read-local-leader'], strict });
+slow('a search without the clients that its mutant needs is inconclusive', async () => {
+  const input = JSON.stringify({ ...RAFT, mutants: ['read-local-leader'] });
   const { code, out } = await cli(['search', '-', '--seed', '1', '--runs', '20', '-j1'], { input });
   const text = out.replaceAll(/\s+/g, ' ');
   expect(text).toContain('with read-local-leader (sets reads: read-index)');
   expect(text).toContain('set `workload: { clients: 2, operations: register }`');
   expect(text).toContain('no workload.clients, so no reply was checked');
-  expect(code).toBe(exit);
+  expect(code).toBe(3);
 });
 
 slow('the list of mutants names their options, and says which are deep', async () => {

@@ -81,6 +81,8 @@ export type PlainKind =
   | 'counted-not-stored'
   /** The history has a confirmed operation. */
   | 'has-history'
+  /** It has a confirmed read, but the check of the history does not apply to it. */
+  | 'has-unchecked-read'
   /** It has a checked read, but none after a fault. */
   | 'has-read'
   /** It has a checked read after the last fault. */

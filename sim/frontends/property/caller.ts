@@ -26,7 +26,8 @@ export function currentCall(): Call | null {
   // `assert` calls `check` before version 5, and from then on `sample` calls `assert`.
   const test = frames.findIndex((frame, i) => i > inner && !isOfLibrary(frame));
   const entry = frames.at(test < 0 ? -1 : test - 1);
-  return { isAssertion: entry?.getFunctionName() === 'assert', place: String(frames[test]) };
+  const place = `${frames[test]?.getFileName()}:${frames[test]?.getLineNumber()}`;
+  return { isAssertion: entry?.getFunctionName() === 'assert', place };
 }
 
 function callSites(): NodeJS.CallSite[] {
@@ -50,8 +51,13 @@ const REMEDIES: Readonly<Partial<Record<string, string>>> = {
     '  await fc.assert(property, { plugins: [plugin()] });',
 };
 
-/** The places of the calls that have a reporter. */
+/** The places of the running calls that have a reporter. */
 const reported = new Set<string>();
+
+/** The next call from the same place may have other options. */
+export function noteReported(): void {
+  reported.clear();
+}
 
 /** For a value that no plugin has seen: throws if it is for an `fc.assert` without a reporter. */
 export function requireReporter(): void {

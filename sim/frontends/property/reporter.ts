@@ -1,5 +1,6 @@
 /** What the plugin does, for the option `reporter` of fast-check 3 and 4. */
 import * as fc from 'fast-check';
+import { noteReported } from './caller.ts';
 import { throwCounterexample } from './counterexample.ts';
 import type { Collected } from './dropped.ts';
 import { DEFAULT_RUNS } from './evidence.ts';
@@ -40,6 +41,7 @@ export function reportingTo(
 }
 
 function report<T>(details: fc.RunDetails<T>, judging: Judging): void {
+  noteReported();
   const { numRuns, numSkips, runConfiguration, errorInstance: cause } = details;
   // An interruption leaves two values uncounted: its own, and the next, unless it was the last.
   const left = (runConfiguration.numRuns ?? DEFAULT_RUNS) - numRuns;

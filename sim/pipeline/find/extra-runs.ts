@@ -28,7 +28,7 @@ export interface Shortfall {
   /** The search does not know which faults the test allows, so it may add none. */
   readonly isWithoutFaults?: boolean;
   /** Whether a violation fails the test. Default: each does. */
-  isWanted?(violation: Violation): boolean;
+  readonly isWanted?: (violation: Violation) => boolean;
 }
 
 /** Yields after each run, and returns the run that has failed, if any. */

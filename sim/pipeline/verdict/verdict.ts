@@ -281,9 +281,11 @@ export function runVerdict(run: ScenarioRun, prepared: Prepared, recorded: Recor
   }
   const verdict = verdictOf(evidence);
   const open = undecidedIn(run, prepared);
-  // Any other reason says better why invariants are untested.
-  if (open.length === 0 || (verdict.outcome !== 'passed' && run.reason !== 'events'))
-    return verdict;
+  // Nearly any other reason says better why invariants are untested.
+  const isExplained =
+    ['failed', 'interrupted'].includes(verdict.outcome) ||
+    verdict.reasons.some(({ code }) => code !== 'liveness-untested');
+  if (open.length === 0 || (isExplained && run.reason !== 'events')) return verdict;
   const why = described('invariants-untested', untestedText(run, open), { invariants: open });
   const named = open.filter((id) => prepared.named.has(id));
   const ofFields = named.flatMap((id) => missingFieldReason(id, evidence.runs.tally) ?? []);

@@ -264,7 +264,7 @@ export const ruleRows = {
   },
   'note-never-made': {
     message: ["finally reads noted('{name}'), but no client notes it;", 'check the spelling'],
-    grade: 'thin',
+    grade: 'untested',
   },
   'rules-in-test': {
     meaning: [

@@ -54,7 +54,7 @@ export const settingRows = {
   },
   'needs-unmet': {
     message: ['this test lacks what it needs to show the effect of {name};', 'set {keys}'],
-    grade: 'untested',
+    grade: 'if-asked',
     mayBeBadLuck: true,
   },
   'rule-ignored': {

@@ -9,10 +9,12 @@ const STORY = /\d ms {2}n\d crashes and restarts/;
 const TSC = '--strict --noEmit --skipLibCheck --module nodenext --target esnext';
 
 test.each([
-  ['3.0.0', 'reporter', 'await fc.assert(property, { reporter });'],
-  ['4', 'plugin', 'inconclusive'],
-  ['5', 'plugin', 'await fc.assert(property, { plugins: [plugin()] });'],
-])('fast-check %s with the %s', async (version, option, withOtherOption) => {
+  ['3.0.0', 'reporter'],
+  ['4.9.0', 'reporter'],
+  ['4', 'nothing'],
+  ['5', 'nothing'],
+])('fast-check %s needs %s', async (version, option) => {
+  const unjudged = option === 'reporter' ? /upgrade fast-check[^]*\{ reporter \}/ : /^inconclusive/;
   const project = onNode(version === '5' ? 'the newest' : 'this', new Journey());
   await project.installSchism();
   await project.run(`npm install --save-dev fast-check@${version}`);
@@ -29,13 +31,19 @@ test.each([
     kept: saved,
     keptUnbiased: saved,
     chained: saved,
-    bare: expect.stringMatching(STORY),
+    cutOff: expect.stringMatching(/^The time limit came[^]*Report +out/),
+    dropped: expect.stringMatching(/the predicate let them pass[^]*Report +out/),
     scenario: expect.stringMatching(/^The property returned false[^]*latency_ms: 1\b/),
-    ignored: expect.stringContaining(withOtherOption),
+    bare: expect.stringMatching(unjudged),
+    withPlugin: expect.stringMatching(unjudged),
+    sampled: 2,
+    unrelated: 'passed',
   });
 
   const example = readmeProperty();
-  const older = example.replace('plugins: [plugin()]', 'reporter').replace('plugin', 'reporter');
-  project.write('vote.mts', option === 'plugin' ? example : older);
+  const older = example
+    .replace('seed: 1', 'seed: 1, reporter')
+    .replace('{ sched', '{ reporter, sched');
+  project.write('vote.mts', option === 'reporter' ? older : example);
   await project.run(`"${checkout.folder}/node_modules/.bin/tsc" ${TSC} vote.mts`);
 });

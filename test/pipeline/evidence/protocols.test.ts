@@ -153,9 +153,14 @@ slow.each([
   ['never-exercised', { invariant: "kind: 'always',", monitor: 'judged: false' }, {}],
   ['nothing-decided', { seen: '{ log: null, quorum: 3, decided: 0 }' }, {}],
   ['nothing-decided', { seen: '{ log: null, quorum: 3, leads: false }' }, {}],
-  ['raft-no-leader', { seen: raft('follower') }, {}],
-])('%s is a warning, and a reason under strict', async (code, parts, more) => {
+])('%s is inconclusive', async (code, parts, more) => {
   const scenario = { protocol: moduleWith(parts), ...cluster, ...more };
+  expect(brief(await verdictIn(folder, scenario))).toContain(`inconclusive ${code}`);
+});
+
+slow("beside a module's own checks, those of Raft may lack a subject", async () => {
+  const code = 'raft-no-leader';
+  const scenario = { protocol: moduleWith({ seen: raft('follower') }), ...cluster };
   expect(brief(await verdictIn(folder, scenario))).toContain(`passed (${code})`);
   const strict = await verdictIn(folder, { ...scenario, strict: true });
   expect(brief(strict)).toContain(`inconclusive ${code}`);

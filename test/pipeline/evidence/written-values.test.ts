@@ -77,8 +77,9 @@ slow.each(['eventual', 'monotonic-reads'])('a protocol under history/%s', async 
   const verdict = async (keeps: boolean, strict: boolean): Promise<string> =>
     brief(await verdictIn(folder, { ...scenario, options: { keeps }, strict }, 30));
   expect(await verdict(true, true)).toBe('passed');
-  expect(await verdict(false, false)).toBe(`passed (${GAP})`);
-  expect(await verdict(false, true)).toBe(`inconclusive ${GAP}`);
+  expect(await verdict(false, false)).toBe(
+    level === 'eventual' ? 'failed history/eventual' : `inconclusive ${GAP}`,
+  );
 });
 
 slow.each(['register', 'map', 'append', 'counter', 'list-append', 'bank'])(

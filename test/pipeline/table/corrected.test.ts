@@ -60,11 +60,9 @@ const rows: Row[] = [
   ['reports a skipped id', subjects.reportingFor('tickets/limited', LIMITED), 'passed'],
   ['reports an unknown id', subjects.reportingFor('tickets/other', LIMITED), SELLING],
 
-  ['holds at the end', subjects.checkedAtEnd(false), 'passed end-unreached',
-    { ...plainRuns(null), campaign: 'passed' }],
-  // A run that reaches its end finds it.
-  ['is violated at the end', subjects.checkedAtEnd(true), 'passed end-unreached',
-    { ...plainRuns(null), scenarios: CLOSED, campaign: CLOSED }],
+  ['holds at the end', subjects.checkedAtEnd(false), 'passed', plainRuns(null)],
+  // An extra run reaches its end, and finds it.
+  ['is violated at the end', subjects.checkedAtEnd(true), CLOSED, plainRuns(null)],
 
   ['equal hidden fields', subjects.hiding('7'), 'passed'],
   // A campaign abandons the batches of a module that is refused.

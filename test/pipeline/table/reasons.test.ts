@@ -30,8 +30,10 @@ slow.each(cases)('every entry point says: $expected', async ({ expected, options
     'run --runs': many.replace(' runs-undecided', ''),
     ...(options && { simulate: await inFolder(folder, () => library(simulate(given as never))) }),
   };
+  // These only follow from the expected reason.
+  const consequences = / (?:nothing-decided|fault-hit-nothing)/g;
   for (const [entry, verdict] of Object.entries(verdicts))
-    expect.soft(verdict, entry).toBe(expected);
+    expect.soft(verdict.replace(consequences, ''), entry).toBe(expected);
 });
 
 test('an expected violation that is missing fails only a single run', async () => {

@@ -1,6 +1,6 @@
 /** Further rows: `strict` at every entry point. The number of a release is read as `true`. */
 import * as fc from 'fast-check';
-import { plugin, reportingTo, schedules, subject as subjectOf } from 'schism/property';
+import { plugin, reportingTo, scenarios } from 'schism/property';
 import { expect, test } from 'vitest';
 import { withoutStrictValue } from '../../../sim/cli/strict-flag.ts';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
@@ -33,8 +33,11 @@ slow.each([
 ])(
   'the plugin and the reporter with %s, and an arbitrary with %s: %s',
   async (strict, own, outcome) => {
-    const cluster = subjectOf(JSON.stringify(tagged.scenario));
-    const property = fc.property(schedules(cluster, { strict: own }), (run) => run.holds());
+    // That the predicate runs no scenario is only thin evidence.
+    const property = fc.property(
+      scenarios({ base: { protocol: 'raft' }, strict: own }),
+      () => true,
+    );
     const given = strict === undefined ? {} : { strict };
     const judges = [{ plugins: [plugin(given)] }, { reporter: reportingTo(root, given) }];
     for (const judge of judges) {

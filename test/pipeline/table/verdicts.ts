@@ -19,13 +19,13 @@ const warning = (gaps: string): Cell => ({
 });
 
 /** Only `strict` asks for evidence of a built-in liveness invariant that the test does not name. */
-const faultNeverComes = (outcome: string): Cell => ({
-  lenient: `${outcome} fault-condition-unmet`,
+const FAULT_NEVER_COMES: Cell = {
+  lenient: 'inconclusive fault-condition-unmet',
   strict: 'inconclusive fault-condition-unmet liveness-untested',
-});
+};
 
 /** Liveness fails, but the property asks only for safety, for which no run has evidence. */
-const NO_LEADER = warning('no-operation-confirmed nothing-decided');
+const NO_LEADER = inconclusive('no-operation-confirmed nothing-decided');
 
 const NO_EARLY_WARNINGS = { impossible: 'the command has only its own checks, and all show harm' };
 
@@ -37,7 +37,7 @@ const TICKETS: Record<Behaviour, Row> = {
     'holds()': failed('tickets/counted'),
   },
   'never making progress': { all: failed('tickets/selling') },
-  'never exercised': { all: warning('never-exercised') },
+  'never exercised': { all: inconclusive('never-exercised') },
   throwing: { all: failed('protocol/handlers-do-not-throw') },
 };
 
@@ -60,10 +60,9 @@ export const verdicts: Record<Kind, Record<Behaviour, Row>> = {
       scenarios: NO_LEADER,
     },
     'never exercised': {
-      all: faultNeverComes('inconclusive'),
-      // Without `strict`, only its predicate fails a property.
-      'holds()': faultNeverComes('passed'),
-      'holds(id)': faultNeverComes('passed'),
+      all: FAULT_NEVER_COMES,
+      'holds()': FAULT_NEVER_COMES,
+      'holds(id)': FAULT_NEVER_COMES,
       scenarios: { impossible: 'it generates its own faults' },
     },
     throwing: { all: failed('protocol/handlers-do-not-throw') },

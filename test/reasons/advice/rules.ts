@@ -2,7 +2,7 @@
 import { sequencer, waitingForHours } from '../../classes/sequencer.ts';
 import { rollCall } from '../../pipeline/table/corrected-subjects.ts';
 import { tickets } from '../../pipeline/table/sources.ts';
-import { APP, IDLE, RAFT, run, schism, search, type Example } from '../example.ts';
+import { APP, IDLE, RAFT, run, search, type Example } from '../example.ts';
 import { simulating } from '../examples/entry-points.ts';
 import { ALONE, learningLazily, neverTakingOver, own, OWN } from '../examples/modules.ts';
 import { app } from '../examples/programs.ts';
@@ -115,12 +115,8 @@ export const ofRules: Advice = {
   ],
   'end-unreached': [
     gone(
-      'with the strategy `timelines`',
-      schism(
-        'search --jobs 1 --runs 2 --strategy timelines',
-        { ...OWN, duration: '1h' },
-        own(tickets('right'), AT_END),
-      ),
+      'with a shorter duration',
+      search(2, { ...OWN, duration: '1m', max_events: 5000 }, own(tickets('right'), AT_END)),
     ),
   ],
   'holds-vacuously': [

@@ -108,7 +108,7 @@ export const ofBlindChecks: Examples = {
   'commits-never-listed': kafkaListing('{}'),
   'request-abandoned': impatient('if (globalThis.isEven = !globalThis.isEven) response.end();'),
   'operation-left-open': lastWrite('() => {}'),
-  'named-unchecked': namingHistory({}),
+  'named-unchecked': namingHistory({ expect: 'standstill' }),
   'expected-violation-unseen': expecting('raft/leader-completeness', 'raft/election-safety'),
   'finally-result-ignored': simulating({ finally: () => ['an order is lost'], ...STRICT }),
 };

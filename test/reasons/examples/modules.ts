@@ -86,7 +86,7 @@ export const ofModules: Examples = {
   }),
   'end-unreached': search(
     2,
-    { ...OWN, duration: '1h' },
+    { ...OWN, duration: '1h', max_events: 5000 },
     own(
       right,
       "invariants.splice(0, 3, invariant('closed', () => true, {}, { atEnd: () => null }));",
@@ -97,7 +97,7 @@ export const ofModules: Examples = {
   'idle-member-stays-behind': search(100, OWN, own(learningLazily)),
   'progress-check-cut': search(24, OWN, own(floodingStall)),
   'violated-while-node-down': search(64, OWN, own(rollCall(3, undefined))),
-  'time-not-modelled': schism(EXHAUST, ALONE, own(right)),
+  'time-not-modelled': schism(EXHAUST, { ...ALONE, protocol: 'raft' }),
   'monitor-without-hash': schism(EXHAUST, ALONE, own(right)),
   'no-event-possible': schism(
     `${EXHAUST} --bounds crashes=0,requests=0`,
