@@ -138,7 +138,7 @@ export const conflictMutants: readonly ConflictMutant[] = [
   {
     id: 'crdt-merge-noncommutative',
     description: 'A received state overwrites the local one instead of merging with it.',
-    violates: [CONVERGES],
+    violates: [CONVERGES, KEEPS_CONCURRENT],
     needs: ['clients', 'reorder'],
     minNodes: 2,
     sources: ['Maelstrom, g-set and pn-counter workloads', 'Shapiro et al. 2011, §2.3'],

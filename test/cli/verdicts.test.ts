@@ -115,9 +115,10 @@ cluster_config: { nodes: 3 }\nduration: 1s\nseed: 1\n`,
     expect(many.out).toContain('2 runs ended without a verdict: seed 1 and seed 2');
   });
 
-  slow('is not checked in runs that a search cuts short', async () => {
+  slow('gets a whole run if a search has cut all others short', async () => {
     const { code, out } = await cli(['search', scenario, '--runs', '20', '--no-color']);
-    expect(out).toContain('`atEnd` of guests/rule was never called');
+    expect(out).toContain('no violation in 21 runs');
+    expect(out).not.toContain('never called');
     expect(code).toBe(0);
   });
 

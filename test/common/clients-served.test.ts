@@ -84,7 +84,7 @@ slow.each([
 
 slow('it fails a class that stops serving although all nodes run (seed 1)', async () => {
   const servingUpTo = (most: number) =>
-    moduleWith('', `submit() { return decisions.length < ${most} && decisions.push(1); }`);
+    moduleWith('', `submit: () => decisions.length < ${most} && decisions.push(decisions.length)`);
   const { protocol: _raft, ...fields } = { ...RAFT, duration: '15s' };
   const only = { ...fields, skip: ['history/linearizable'] };
   const stops = await run(servingUpTo(3), only);

@@ -36,6 +36,6 @@ ${more}
 duration: 15s
 `,
   );
-  expect((await cli([file, '--seed', '1', '--out', trace])).out).toMatch(verdict);
+  expect((await cli([file, '--seed', '1', '--out', trace, '-v'])).out).toMatch(verdict);
   expect((await cli(['replay', trace])).out).toContain('the same run');
 });

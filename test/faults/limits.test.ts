@@ -140,6 +140,7 @@ const counter = (kind: string, detectsRetries: boolean, nodes = 2) => ({
   workload: { clients: 2 },
   retry: { attempt_timeout_ms: 100 },
   invariants: ['nodes/once'],
+  skip: ['history/eventual'],
   faults: { [kind]: 'n1' },
   options: { detectsRetries },
 });

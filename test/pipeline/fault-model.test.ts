@@ -196,7 +196,8 @@ seed: 1
     ];
     const start = (faults: string) =>
       cli([...args, '--faults', faults, '--store', join(folder, faults)]);
-    expect((await start('clock')).code).toBe(0);
+    // The detector reads no clock, so that fault hits nothing.
+    expect((await start('clock')).code).toBe(3);
     expect((await start('pause')).code).toBe(1);
   });
 
@@ -242,7 +243,7 @@ seed: 1
         '--runs=1',
         '-j1',
       ]);
-      expect([0, 2]).toContain(code);
+      expect([0, 2, 3]).toContain(code);
     });
     await fc.assert(property, { seed: 1, numRuns: amount(25, 60) });
   });

@@ -13,6 +13,7 @@ import type { Shrunk } from '../../sim/search/shrink/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
 import { called, command, lastJson } from './table/results.ts';
+import { onlyListed } from '../helpers/only-listed.ts';
 
 const folder = temporaryFolder();
 const out = `${folder}/out/`;
@@ -258,13 +259,13 @@ slow('a campaign calls a second bug of a rule new', async () => {
   expect(lastJson((await cli(night)).out).gone).toMatchObject([{ key: 'order # is listed twice' }]);
 });
 
-const raft = {
+const raft = onlyListed({
   name: 'two leaders',
   protocol: 'raft',
   cluster_config: { nodes: 3 },
   mutants: ['quorum-half'],
   invariants: ['raft/election-safety'],
-};
+});
 const TWO_LEADERS = { invariant: 'raft/election-safety', message: 'both elected' };
 
 slow('a property and an exhaustive search accept a known failure of a protocol', async () => {

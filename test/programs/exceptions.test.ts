@@ -27,11 +27,7 @@ slow.each([
   ['passed (unhandled-exception)', rejects, {}],
   ['passed', throws, { skip: [ID] }],
   [`failed ${ID}`, throws, { invariants: [ID] }],
-  [
-    'passed (defaults-unchecked)',
-    'try { null.term } catch (error) { console.error(error) }',
-    { invariants: [ID] },
-  ],
+  ['passed', 'try { null.term } catch (error) { console.error(error) }', { invariants: [ID] }],
   ['failed programs/no-uncaught-error', 'setTimeout(() => null.term, 10);', {}],
   [
     'failed programs/no-uncaught-error (unhandled-exception)',

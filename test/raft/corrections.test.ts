@@ -9,10 +9,11 @@ import { subject, type SubjectInput } from '../../sim/load/run/index.ts';
 import { USUAL_FACTS } from '../../sim/scenario/prepare/facts.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
 import { slow } from '../helpers/slow.ts';
+import { onlyListed } from '../helpers/only-listed.ts';
 
 function violated(scenario: object, seed = '1'): string | null {
   const input = { protocol: 'raft', cluster_config: { nodes: 3 }, ...scenario } as SubjectInput;
-  const run = runScenario(subject(input).prepare(seed));
+  const run = runScenario(subject(onlyListed(input)).prepare(seed));
   expect(run.script).toBeNull();
   return run.violation?.invariant ?? null;
 }

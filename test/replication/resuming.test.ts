@@ -32,6 +32,7 @@ for (const [name, nodes, options] of [
         arrivals: { kind: 'fixed-rate', per_second: 400 },
       },
       invariants: [SURVIVES, RESUMES],
+      skip: ['replication/visible-is-stored'],
       duration: '2500ms',
       faults: [
         { at: '100ms', isolate: 'n1', for: '200ms' },
@@ -42,6 +43,8 @@ for (const [name, nodes, options] of [
     expect(played(scenario).violation).toBeNull();
     const earlier = { ...scenario, mutants: [MUTANT] };
     expect(played(earlier).violation?.invariant).toBe(RESUMES);
-    expect(played({ ...earlier, invariants: [SURVIVES] }).violation?.invariant).toBe(SURVIVES);
+    expect(played(onlyListed({ ...earlier, invariants: [SURVIVES] })).violation?.invariant).toBe(
+      SURVIVES,
+    );
   });
 }

@@ -51,6 +51,8 @@ slow('any file of the whole schema opens, or is refused by a rule or a limit', (
 
 /** Beyond this, one run takes many minutes, or is refused: see size-limit.test.ts. */
 const MOST_WITH_BYZANTINE = 16;
+/** The file asks for faults that its cluster cannot have. */
+const IMPOSSIBLE_FAULTS = /^(?:,?(?:no-byzantine-tolerance|partitions-unused))+$/;
 
 slow(
   'a file that opens runs to a pass with its requirement checked',
@@ -63,7 +65,7 @@ slow(
         if (network?.byzantine && (cluster?.nodes ?? 0) > MOST_WITH_BYZANTINE) return;
         const { required, reasons, outcome } = judge({ distributed_context: context });
         expect(required).toBe('holds');
-        if (outcome !== 'passed') expect(reasons).toEqual(['no-byzantine-tolerance']);
+        if (outcome !== 'passed') expect(String(reasons)).toMatch(IMPOSSIBLE_FAULTS);
       }),
       { seed: 1, numRuns: amount(20, 200), endOnFailure: true },
     );
@@ -214,7 +216,7 @@ slow('a failure of eventual consistency is saved as a scenario that fails again'
     duration: '1s',
   });
   const flags = ['--seed', '1', '--runs', '20', '--jobs', '1', '--out', `${folder}/`];
-  const { out } = await cli(['search', '-', ...flags], { input });
+  const { out } = await cli(['search', '-', ...flags, '--strategy', 'timelines'], { input });
   const again = await cli(['run', savedFiles(out).scenario, '--no-trace']);
   expect(again.out).toContain('✗ history/eventual: ');
   expect(again.code).toBe(1);

@@ -238,8 +238,8 @@ function asExpected(invariant: Invariant, { expect }: Scenario): Invariant {
 }
 
 /** The further checks that a protocol keeps are about features which a run need not use. */
-function isOfFeature(invariant: Invariant, { promises, unpromised = [] }: ProtocolEntry): boolean {
-  return promises !== undefined && unpromised.includes(invariant);
+function isOfFeature(invariant: Invariant, entry: ProtocolEntry): boolean {
+  return entry.promises !== undefined && entry.unpromised?.includes(invariant) === true;
 }
 
 function invariantsOf(

@@ -1,4 +1,5 @@
 /** A pass, a failure and each kind of inconclusive result, for the tests of all entry points. */
+import { raftProperties } from '../../../invariants/index.ts';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Programs } from '../../../sim/programs/cluster/index.ts';
@@ -92,6 +93,7 @@ const timeline = (entry: object) => ({ ...raft, ...ownFaultsOnly, faults: [entry
 const ownRaft = (name: string, state: string, invariant: string) => ({
   ...own(name, state === '' ? idle : raftNode(state)),
   invariants: [`raft/${invariant}`],
+  skip: raftProperties.map(({ id }) => id).filter((id) => id !== `raft/${invariant}`),
 });
 const machine = (name: string, apply: string, clients: number) => ({
   ...raft,

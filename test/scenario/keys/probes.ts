@@ -94,7 +94,7 @@ export function probesFor(kind: KindOfNodes): Readonly<Record<ScenarioKey, Probe
         duration: '2s',
         beyond_tolerance: true,
         cluster_config: { failure_tolerance: 1 },
-        network_assumptions: { byzantine: true },
+        ...(kind !== 'maelstrom' && { network_assumptions: { byzantine: true } }),
       },
     },
     // It states the default, so it only has to be accepted.
@@ -137,13 +137,14 @@ export function probesFor(kind: KindOfNodes): Readonly<Record<ScenarioKey, Probe
     shows: { value: ['decided 1000'] },
     consistency_requirement: { value: 'causal' },
     checks: { value: ['no-exit'], flags: ['-v'] },
-    invariants: { value: [NEVER], flags: ['-v'], given: FAILING },
+    // A rule is on anyway, but one that is named must be tested.
+    invariants: { value: [NEVER], given: FAILING, read: (one) => [...(worldOf(one).named ?? [])] },
     skip: { value: [NEVER], given: FAILING },
     extra_faults: {
-      value: ['cut-broadcast'],
+      value: [kind === 'class' ? 'clock' : 'cut-broadcast'],
       read: (opened) => searchOf(opened, { seed: '1' }).scope.extraFaults,
     },
-    total_outages: { value: kind !== 'built-in', read: totalOutagesOf },
+    total_outages: { value: kind !== 'built-in' && kind !== 'class', read: totalOutagesOf },
     known: { value: [{ invariant: NEVER, message: 'never' }], given: FAILING },
     expect: { value: 'violates' },
     strict: {
