@@ -63,13 +63,13 @@ export class Paced implements Monitor {
     if (!hasQueue(world)) return null;
     const links = this.linksOf(world, node);
     if (links === null) return null;
-    this.isVacuous = false;
     const isHeartbeat =
       world.nodes[node]?.timers.get(this.shipping.heartbeat)?.cause === world.eventIndex;
     if (isHeartbeat) for (const [to, link] of links) links.set(to, afterHeartbeat(link));
     const { sender: peer } = world;
     const match = peer < 0 ? undefined : this.shipping.matchOf(world, node, peer);
     if (match === undefined) return null;
+    this.isVacuous = false;
     const before = links.get(peer) ?? IDLE;
     if (match !== before.match) links.set(peer, afterGain(before, match));
     if (match !== before.match || isHeartbeat) return null;

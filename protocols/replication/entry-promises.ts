@@ -17,7 +17,10 @@ export function replicationPromises(
       ...(mayLoseWrites ? ['replication/acknowledged-survives'] : []),
       ...(mayFallBack ? ['replication/visible-is-stored'] : []),
     ],
-    idle: nodes === 1 ? ['replication/same-log', 'replication/counted-is-stored'] : [],
+    idle:
+      nodes === 1
+        ? ['replication/same-log', 'replication/counted-is-stored', 'replication/bounded-resends']
+        : [],
     kept: ['replication/progress', ...(mayFallBack ? ['replication/resumes-waiting'] : [])],
     progress: keepsPrimary(options, facts) && resolvesSplitVotes(options, facts),
   };

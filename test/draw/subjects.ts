@@ -15,6 +15,9 @@ export const NEED_NO_REQUEST: readonly string[] = [
   // The nodes pay and send markers or messengers on timers.
   'consistent-cut/',
   'two-generals/',
+  // Heartbeats are answered, and such a reply shows no progress.
+  'chain-replication/bounded-resends',
+  'replication/bounded-resends',
   // An idle cluster has recovered once it has a primary or a whole chain.
   'chain-replication/progress',
   'replication/progress',
