@@ -13,10 +13,7 @@ const FEW_OPERATIONS = 18;
 const MOST_KEYS = 16;
 
 /** Some request is always in flight, so a recovery that waits for a quiet moment never ends. */
-const STEADY_LOAD = {
-  clients: 6,
-  arrivals: { kind: 'closed', pause_min: '0ms', pause_max: '0ms' },
-};
+export const STEADY = { kind: 'closed', pause_min: '0ms', pause_max: '0ms' };
 
 /** A `workload` with at least one client. */
 export function workloadsOf(entry: ProtocolEntry, scenario: Scenario): fc.Arbitrary<Keys> {
@@ -38,10 +35,19 @@ export function workloadsOf(entry: ProtocolEntry, scenario: Scenario): fc.Arbitr
       isSteady: oneIn(5),
     })
     .map(({ end, isSteady, ...workload }) => {
-      if (isSteady && !repeatsValues(workload.operations)) return { ...workload, ...STEADY_LOAD };
+      if (isSteady && !repeatsValues(workload.operations)) {
+        return { ...workload, clients: 6, arrivals: STEADY };
+      }
       const few = { limit: Math.ceil(FEW_OPERATIONS / workload.clients) };
       return { ...workload, ...(repeatsValues(workload.operations) ? few : end) };
     });
+}
+
+/** Operations that can be judged in any number. */
+export function endlessOperationsOf(entry: ProtocolEntry, scenario: Scenario): fc.Arbitrary<Keys> {
+  return kindsOf(entry, scenario)
+    .chain((kind) => mixesOf(kind, scenario))
+    .map((operations) => (repeatsValues(operations) ? { kind: 'register' } : operations));
 }
 
 /** Usually the protocol's own kind. A user may write any, and no right run may then be accused. */

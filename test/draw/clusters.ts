@@ -2,12 +2,10 @@
 import * as fc from 'fast-check';
 import { isEventual, latencyShapes, nodeName } from '../../sim/engine/index.ts';
 import type { ProtocolEntry } from '../../sim/scenario/index.ts';
-import { mostly, oneIn, type Keys } from './mostly.ts';
+import { mostly, type Keys } from './mostly.ts';
 import { drawn, type Cluster } from './options.ts';
 
 const { constant, constantFrom, record } = fc;
-
-const REGIONS = ['eu', 'us'];
 
 function clusters(fewestNodes: number): fc.Arbitrary<Cluster> {
   return record({
@@ -43,25 +41,25 @@ export function clustersOf(entry: ProtocolEntry, fewestNodes = 1): fc.Arbitrary<
       shape: shapes,
       tolerance: mostly<Keys>({}, {}, {}, { failure_tolerance: 0 }, { failure_tolerance: 1 }),
       fifo: mostly(false, true, false),
-      hasRegions: oneIn(6),
+      regions: regionsOf(cluster),
       /** In latencies: from hardly any to one that saturates the nodes. */
       messageCost: mostly(0, 0, 0, 0.002, 0.007, 0.2),
       byzantine: liarsOf(entry, cluster),
       syncMs: mostly(0.5, 0, 5, 20),
       retry: retries,
     }).map(
-      ({ options, shape, tolerance, fifo, hasRegions, messageCost, byzantine, syncMs, retry }) => ({
+      ({ options, shape, tolerance, fifo, regions, messageCost, byzantine, syncMs, retry }) => ({
         protocol: entry.name,
         cluster_config: {
           nodes: cluster.nodes.length,
           ...tolerance,
-          ...(hasRegions && { regions: REGIONS }),
+          ...(regions && { regions }),
           ...(messageCost > 0 && { message_cost_ms: messageCost * cluster.latencyMs }),
         },
         options,
         network_assumptions: {
           latency_ms: cluster.latencyMs,
-          ...(hasRegions && withinRegions(cluster)),
+          ...(regions && withinRegions(cluster)),
           ...shape,
           fifo,
           byzantine,
@@ -71,6 +69,12 @@ export function clustersOf(entry: ProtocolEntry, fewestNodes = 1): fc.Arbitrary<
       }),
     ),
   );
+}
+
+/** Usually none. Otherwise the nodes alternate between two regions, or only the last is distant. */
+function regionsOf({ nodes }: Cluster): fc.Arbitrary<string[] | null> {
+  const oneDistant = [...nodes.slice(1).map(() => 'eu'), 'us'];
+  return constantFrom(null, null, null, null, ['eu', 'us'], oneDistant);
 }
 
 /** The cluster's latency is that between regions. */

@@ -3,13 +3,14 @@ import * as fc from 'fast-check';
 import { clientsAreServed, PROGRESS } from '../../sim/faults/index.ts';
 import { completed } from '../../sim/load/run/complete.ts';
 import { readSubject, type Subject } from '../../sim/load/run/index.ts';
-import { catalogue } from '../../sim/load/registry/index.ts';
+import { catalogue as builtIn, withEntry } from '../../sim/load/registry/index.ts';
 import { checkedLevel, countsEffects, Draft } from '../../sim/scenario/index.ts';
 import { factsOf, promisesOf, requiredId } from '../../sim/scenario/index.ts';
-import type { Promises, ProtocolEntry, Scenario } from '../../sim/scenario/index.ts';
-import { workloadsOf } from './clients.ts';
+import type { Catalogue, Promises, ProtocolEntry, Scenario } from '../../sim/scenario/index.ts';
+import { endlessOperationsOf, workloadsOf } from './clients.ts';
 import { clustersOf } from './clusters.ts';
 import { extraFaultsOf, faultsOf } from './faults.ts';
+import { loadedWorkload, loadsOf } from './loads.ts';
 import { mostly, oneIn, type Keys } from './mostly.ts';
 import { promisesService } from './promised.ts';
 import { valid } from './valid.ts';
@@ -40,8 +41,12 @@ export function worldsOf(entry: ProtocolEntry, fixed: Keys = {}): fc.Arbitrary<D
   const worlds = clustersOf(entry)
     .map((keys) => ({ ...keys, ...fixed }))
     .chain((keys) => {
-      const cluster = opened(keys, 'search');
-      return cluster === null ? fc.constant(null) : worldsIn(entry, keys, cluster.subject.scenario);
+      const scenario = opened(keys, 'search', entry)?.subject.scenario;
+      if (scenario === undefined) return fc.constant(null);
+      return fc.oneof(
+        { weight: 3, arbitrary: worldsIn(entry, keys, scenario) },
+        { weight: 1, arbitrary: loadedWorldsIn(entry, keys, scenario) },
+      );
     });
   return valid(worlds, `world of ${entry.name}`);
 }
@@ -76,13 +81,36 @@ function worldsIn(
         ...(faults.hasWideSteps && { retry: withLongSessions(cluster['retry'] as Keys) }),
         ...(command === 'search' && { max_events: MOST_EVENTS, ...extra }),
       };
-      const world = opened(keys, command);
+      const world = opened(keys, command, entry);
       if (world === null || replacesDestroyed(world.subject.scenario)) return null;
-      if (hasDefaultChecks) return world;
-      const invariants = allPromised(entry, world.subject.scenario, promises);
-      return invariants.length === 0 ? null : opened({ ...keys, invariants }, command);
+      return hasDefaultChecks ? world : withAllPromised(entry, keys, world);
     },
   );
+}
+
+/** These are plain runs, because those of a search end before a load has built up. */
+function loadedWorldsIn(
+  entry: ProtocolEntry,
+  cluster: Keys,
+  scenario: Scenario,
+): fc.Arbitrary<DrawnWorld | null> {
+  const drawn = fc.tuple(loadsOf(entry, scenario), endlessOperationsOf(entry, scenario));
+  return drawn.map(([load, operations]) => {
+    const keys = {
+      ...cluster,
+      cluster_config: { ...(cluster['cluster_config'] as Keys), ...load.cluster },
+      network_assumptions: { ...(cluster['network_assumptions'] as Keys), ...load.network },
+      workload: loadedWorkload(load, operations),
+      ...load.keys,
+    };
+    const world = opened(keys, 'run', entry);
+    return world && withAllPromised(entry, keys, world);
+  });
+}
+
+function withAllPromised(entry: ProtocolEntry, keys: Keys, world: DrawnWorld): DrawnWorld | null {
+  const invariants = allPromised(entry, world.subject.scenario);
+  return invariants.length === 0 ? null : opened({ ...keys, invariants }, world.command, entry);
 }
 
 /** Otherwise a clock that jumps by minutes would void the promises about the history. */
@@ -106,7 +134,8 @@ function levelsOf(
 }
 
 /** Also those that users get only on request. A required level is checked without being listed. */
-function allPromised(entry: ProtocolEntry, scenario: Scenario, promises: Promises): string[] {
+function allPromised(entry: ProtocolEntry, scenario: Scenario): string[] {
+  const promises = promisesOf(entry, scenario.options, factsOf(scenario), scenario.mutants);
   const ofHistory = [
     ...(scenario.workload === undefined ? [] : [`history/${promises.consistency}`]),
     ...(countsEffects(scenario) ? ['history/exactly-once'] : []),
@@ -129,8 +158,17 @@ function replacesDestroyed(scenario: Scenario): boolean {
   return destroys && heals;
 }
 
-/** Opens the scenario as this command does. Null if it is refused. */
-export function opened(keys: Keys, command: DrawnWorld['command']): DrawnWorld | null {
+function catalogueWith(entry: ProtocolEntry): Catalogue {
+  return builtIn.protocols.get(entry.name) === entry ? builtIn : withEntry(builtIn, entry);
+}
+
+/** Opens the scenario as this command does, or gives null. `entry` replaces its namesake. */
+export function opened(
+  keys: Keys,
+  command: DrawnWorld['command'],
+  entry?: ProtocolEntry,
+): DrawnWorld | null {
+  const catalogue = entry === undefined ? builtIn : catalogueWith(entry);
   const file = 'drawn.yaml';
   const written = Draft.of(keys);
   const whole = completed(written, { file, catalogue, isForRun: command === 'run' });
