@@ -177,9 +177,10 @@ class HistoryMonitor implements Monitor {
     return this.isJudged;
   }
 
-  afterEvent(world: World): null {
+  afterEvent(world: World): Finding | null {
     this.lastFault = lastFaultIn(world, this.lastFault);
-    return null;
+    // The answer to a scripted request ends its operation in the node's own event.
+    return world.lastScripted < 0 ? null : this.afterClient(world);
   }
 
   afterClient(world: WorldView): Finding | null {

@@ -99,6 +99,7 @@ export { defaultDisk, Disk } from './nodes/disk.ts';
 export type { DiskConfig, Outgoing, PowerLoss, Write } from './nodes/disk.ts';
 export type {
   CallSource,
+  Frames,
   ClassDetails,
   StoryMessage,
   WithClassDetails,
@@ -106,6 +107,7 @@ export type {
 export { jointMembershipChanges, membershipChanges } from './membership-changes.ts';
 export { hastenSync, startSync } from './nodes/effects.ts';
 export { crash, kill, pause, resume } from './nodes/lifecycle.ts';
+export { SCRIPTED_COMMANDS } from './nodes/clients.ts';
 export { ClientRuntime, disarm, NodeRuntime, timerId } from './nodes/node.ts';
 export type { TimerRecord } from './nodes/node.ts';
 export { signAs, signatureCheck } from './nodes/signatures.ts';

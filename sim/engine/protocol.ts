@@ -214,6 +214,8 @@ export interface Observation {
   /** Every position up to here has been applied to the state machine. */
   readonly applied: number;
   readonly log: LogView | null;
+  /** The node is a class that is still loading, so the other fields say nothing. */
+  readonly isBlank?: boolean;
   /** Groups of voters. A decision needs a quorum of each. Default: one group of all nodes. */
   readonly electorates?: readonly (readonly NodeId[])[];
   /** How many members of a group can elect and decide on their own. Default: a majority. */

@@ -1,6 +1,6 @@
 /** What the runs covered, as data and as text. It tells the user how much a pass means. */
 import { countsOf, namesIn, type Tally } from '../engine/index.ts';
-import { number } from '../support/io/index.ts';
+import { number, type Style } from '../support/io/index.ts';
 import { formatDuration } from '../support/values/index.ts';
 import { activityIn, functionsText } from './class-activity.ts';
 import { excusedIn, excusedText, type Excused } from './excused.ts';
@@ -136,39 +136,92 @@ const NO_VOTE_CHECKED =
   'no vote was checked: in a Paxos or PBFT, observe `promised` and `accepted`, ' +
   'to catch a lost promise or an unsafe vote before nodes disagree';
 
-/** The row `Covered`: `200 runs, 68m of virtual time; faults: 473 crashes, 35 partitions` */
-export function coveredText(covered: Covered): string {
-  const { runs, hits, operations, requests, highestDecided, raftRuns, engines, newStates } =
-    covered;
+/** Three lines of a terminal. */
+const LONGEST_SUMMARY = 240;
+/** A summary that is too long names only the most frequent kinds of faults. */
+const MOST_KINDS = 3;
+
+/**
+ * The row `Covered`: `200 runs, 68m of virtual time; faults: 473 crashes, 35 partitions`. With
+ * `more`, which names what shows the rest, it is a summary. That keeps the limits of a pass first.
+ */
+export function coveredText(covered: Covered, more?: string): string {
+  const { amount, work, limits, details } = partsOf(covered);
+  const whole = [amount, faultsText(covered.hits), ...work, ...limits, ...details].join('; ');
+  if (more === undefined || whole.length <= LONGEST_SUMMARY) return whole;
+  const faults = faultsText(covered.hits, MOST_KINDS);
+  const kept = new Set<string>();
+  const summary = (): string => {
+    const parts = [faults, ...work, ...limits, ...details].filter((part) => kept.has(part));
+    const left = limits.filter((part) => !kept.has(part)).length;
+    const rest =
+      left === 0 ? 'more' : `${left} more ${left === 1 ? 'limit' : 'limits'} of this pass`;
+    return [amount, ...parts, `${more} shows ${rest}`].join('; ');
+  };
+  for (const part of [...limits, faults, ...work]) {
+    kept.add(part);
+    if (summary().length > LONGEST_SUMMARY) kept.delete(part);
+  }
+  return summary();
+}
+
+interface Parts {
+  readonly amount: string;
+  /** What the runs have done. */
+  readonly work: readonly string[];
+  /** What a reader must know to trust the pass. */
+  readonly limits: readonly string[];
+  readonly details: readonly string[];
+}
+
+function partsOf(covered: Covered): Parts {
+  const { runs, operations, requests, highestDecided, raftRuns, engines, newStates } = covered;
   // Every test of programs has these checks, most of them for faults that it may not allow.
   const untested = (covered.untested ?? []).filter((id) => !id.startsWith('programs/'));
   const played = `${number(runs)} ${runs === 1 ? 'run' : 'runs'}`;
-  const parts = [
-    `${played}, ${virtualTimeText(covered.virtualMs)} of virtual time`,
-    faultsText(hits),
-    liesText(covered),
-    requests === undefined ? operationsText(operations) : requestsText(requests),
-    covered.withoutClients && NO_REPLY_CHECKED,
-    decisionsText(covered, played),
-    highestDecided !== undefined && `decided up to position ${number(highestDecided)}`,
-    covered.cutRuns !== undefined && `${number(covered.cutRuns)} of ${played} reached max_events`,
-    covered.excused && excusedText(covered.excused),
-    raftRuns !== undefined && `Raft's five invariants were on in ${number(raftRuns)} of ${played}`,
-    ...Object.entries(covered.leftOpen ?? {}).map(
-      ([id, open]) => `${id} stayed open in ${number(open)} of ${played}`,
+  const stated = (...parts: readonly unknown[]): string[] => parts.filter(Boolean).map(String);
+  return {
+    amount: `${played}, ${virtualTimeText(covered.virtualMs)} of virtual time`,
+    work: stated(
+      liesText(covered),
+      requests === undefined ? operationsText(operations) : requestsText(requests),
+      decisionsText(covered, played),
+      // The story of a single run has its own account of what is decided.
+      highestDecided !== undefined &&
+        runs !== 1 &&
+        `decided up to position ${number(highestDecided)}`,
+      raftRuns !== undefined &&
+        `Raft's five invariants were on in ${number(raftRuns)} of ${played}`,
+      engines?.join(', '),
     ),
-    covered.singleDecisionRuns !== undefined &&
-      `${number(covered.singleDecisionRuns)} of ${played} stopped at one decision, ` +
-        'which is right only for single-decree consensus',
-    engines?.join(', '),
-    untested.length > 0 && `untested: ${untested.join(', ')}`,
-    covered.withoutVotes && NO_VOTE_CHECKED,
-    guardsText(covered),
-    functionsText(covered),
-    handlersText(covered),
-    newStates === true && 'the last runs still found new states',
-  ];
-  return parts.filter(Boolean).join('; ');
+    limits: stated(
+      covered.withoutClients && NO_REPLY_CHECKED,
+      covered.cutRuns !== undefined && `${number(covered.cutRuns)} of ${played} reached max_events`,
+      covered.excused && excusedText(covered.excused),
+      ...Object.entries(covered.leftOpen ?? {}).map(
+        ([id, open]) => `${id} stayed open in ${number(open)} of ${played}`,
+      ),
+      covered.singleDecisionRuns !== undefined &&
+        `${number(covered.singleDecisionRuns)} of ${played} stopped at one decision, ` +
+          'which is right only for single-decree consensus',
+      untested.length > 0 && `untested: ${untested.join(', ')}`,
+      covered.withoutVotes && NO_VOTE_CHECKED,
+    ),
+    details: stated(
+      guardsText(covered),
+      functionsText(covered),
+      handlersText(covered),
+      newStates === true && 'the last runs still found new states',
+    ),
+  };
+}
+
+/** The same for a command, whose `-v` shows all. */
+export function coveredRow(
+  covered: Covered,
+  { isVerbose }: Pick<Style, 'isVerbose'>,
+): [string, string] {
+  return ['Covered', coveredText(covered, isVerbose === true ? undefined : '-v')];
 }
 
 function liesIn(tally: Readonly<Tally>): Partial<Covered> {
@@ -217,12 +270,14 @@ const NOUNS_OF_VERBS = new Map([
   ['repeat', 'repeated message'],
 ]);
 
-function faultsText(faults: Covered['faults']): string {
+function faultsText(faults: Covered['faults'], most = Infinity): string {
   const counts = Object.entries(faults).map(([kind, n]) => {
     const noun = NOUNS.test(kind) ? kind : (NOUNS_OF_VERBS.get(kind) ?? `${kind} fault`);
     const plural = noun === 'crash' ? 'crashes' : `${noun}s`;
     return `${number(n)} ${n === 1 ? noun : plural}`;
   });
+  const others = counts.splice(most).length;
+  if (others > 0) counts.push(`${others} more ${others === 1 ? 'kind' : 'kinds'}`);
   return counts.length === 0 ? 'no faults' : `faults: ${counts.join(', ')}`;
 }
 

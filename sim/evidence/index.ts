@@ -1,6 +1,13 @@
 /** What runs have tested, and the reasons and warnings for what they have not. */
 export { askedChecks } from './asked.ts';
-export { coveredBy, coveredText, exitRows, NO_REPLY_CHECKED, type Covered } from './covered.ts';
+export {
+  coveredBy,
+  coveredRow,
+  coveredText,
+  exitRows,
+  NO_REPLY_CHECKED,
+  type Covered,
+} from './covered.ts';
 export { runFeatures } from './features.ts';
 export { inconclusiveReasons, missingRules } from './inconclusive.ts';
 export { addTally, tallyRun } from './tally.ts';

@@ -43,7 +43,15 @@ export {
   type SavedFailure,
 } from './save/save.ts';
 export { editedBeside, savedTrace, editedSource } from './save/edits.ts';
-export { baseNameOf, derivedOwner, folderOf, placeOf, safeName, spare } from './save/place.ts';
+export {
+  baseNameOf,
+  derivedOwner,
+  folderOf,
+  placeOf,
+  safeName,
+  testNameOf,
+  spare,
+} from './save/place.ts';
 export {
   searchedFailure,
   stampOf,

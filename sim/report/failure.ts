@@ -57,7 +57,7 @@ export function causeText(
   const blocks = [
     headline(cause, style) + rareText(cause.rare, style),
     formatLines(lines, style),
-    factsText(cause, lines, style),
+    factsText(cause, story?.moments ?? [], style),
     notes.map((note) => (note ? noteText(note, style) : '')).join(''),
     kept && style.isVerbose === true ? whyText(kept.trace) : '',
   ];

@@ -93,6 +93,9 @@ export function needLines({ machine, shrunk, hasLongerWithLess }: Reported): str
   return [...new Set(machine.map((need) => `${isOpen ? 'May need' : 'Needs'} ${need}`))];
 }
 
+const ABOUT_NEEDS =
+  'Real machines do this at times. `machine: { NAME: false }` rules a behaviour out';
+
 /** How it was found and shrunk. */
 export function shrinkText(reported: Reported, style: Style): string {
   const { found, kept, lengths, tunedOptions, told, regressionFile } = reported;
@@ -104,7 +107,8 @@ export function shrinkText(reported: Reported, style: Style): string {
       `Found in run ${number(found.runsMade ?? found.run + 1)}${strategy}`,
     shrunkLine(reported, isVerbose),
     told && toldLine(told),
-    tunedOptions.length > 0 && `Needs ${list(tunedOptions)}, which the scenario does not set`,
+    tunedOptions.length > 0 &&
+      `Needs ${list(tunedOptions)}: the search varies the options that a scenario does not set`,
   ];
   const lines = [
     `${sentences.filter(Boolean).join('. ')}.`,
@@ -113,6 +117,7 @@ export function shrinkText(reported: Reported, style: Style): string {
       `Lengths of ${lengths.length} violations: ${lengths.join(' ')}`,
     kept?.hasSchedule === false && 'No .yaml saved: only the trace reproduces this run',
     ...needLines(reported),
+    reported.machine.length > 0 && ABOUT_NEEDS,
     reported.passesWithMoreTime === true &&
       'The run passes with more time: set `recoveryTime` (in a scenario: `recovery_time`)',
     kept === null &&

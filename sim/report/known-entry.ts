@@ -26,6 +26,7 @@ export function acceptText(failures: readonly Failure[], style: Style): string {
   const notice = texts.has(null) ? noteText(TOO_WIDE, style) : '';
   if (entries.length === 0) return notice;
   const lines = entries.map((entry) => `    - ${entry}\n`).join('');
-  const which = entries.length === 1 ? 'it' : 'them';
-  return `  To accept ${which} until a fix, add to \`known\`:\n${lines}${notice}`;
+  const which = entries.length === 1 ? 'this' : 'these';
+  const advice = `To let the test pass until a fix, add ${which} to its list \`known\``;
+  return `  ${advice}:\n${lines}${notice}`;
 }

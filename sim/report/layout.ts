@@ -6,6 +6,8 @@ import { continueText, keptText, type ArtifactPaths } from './found.ts';
 import { acceptText } from './known-entry.ts';
 import { printable } from './story-text.ts';
 
+const COPY_ENTRY = 'To let the test pass until a fix, copy the entry for `known` from';
+
 export interface FailureParts {
   /** The first is told. Each unexpected one gets its entry for `known`. */
   readonly failures: readonly [Cause, ...Cause[]];
@@ -37,7 +39,7 @@ export function layOutFailure(parts: FailureParts, style: Style): string {
   return [
     causeText(failures[0], style, property && `the \`${property}\``),
     found,
-    savedIn === undefined ? '' : `  Its entry for \`known\` is in ${printable(savedIn)}\n`,
+    savedIn === undefined ? '' : `  ${COPY_ENTRY} ${printable(savedIn)}\n`,
     table(rows),
     paths === null ? '' : continueText(paths, style),
     ...warnings.map(({ message }) => noteText(`warning: ${message}`, style)),

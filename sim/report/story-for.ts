@@ -24,6 +24,7 @@ export function storyFor(
     isUsers: !shipped.protocols.has(protocol) && !protocol.endsWith('.wasm'),
     mayLieAtRandom: mayLie(scenario.network_assumptions) && schedule.length === 0,
     isShrunk,
+    hasSchedule: schedule.length > 0,
     shows,
     panel: panelOf(protocol),
     playAgain,

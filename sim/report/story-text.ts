@@ -1,6 +1,6 @@
 /** Formats a story as text, with times on the left and events on the right. */
 import { plainStyle, widthOf, wrapped, type Style } from '../support/io/index.ts';
-import { capital, type StoryLine, type StoryData } from './story/index.ts';
+import { capital, withShortDigests, type StoryLine, type StoryData } from './story/index.ts';
 
 /** The overview of a long run may have any length. Beyond this one, it loses its middle. */
 const LONGEST = 70;
@@ -18,7 +18,7 @@ export const printable = (text: string): string =>
 /** All lines of the story, for both the terminal and the viewer. */
 export function storyLines({ moments, ending, nodeIds }: StoryData): StoryLine[] {
   const all = [...moments, { ...ending, text: `final state: ${ending.text}` }];
-  return all.map((moment) => ({ ...moment, text: capital(moment.text, nodeIds) }));
+  return withShortDigests(all).map((line) => ({ ...line, text: capital(line.text, nodeIds) }));
 }
 
 export const formatStory = (storyData: StoryData, style: Style): string =>

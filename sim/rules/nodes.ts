@@ -40,7 +40,7 @@ export class NodesView implements RuleView {
         nodes.push(
           hasTerms ? { id, term: seen.epoch, ...seen, ...state } : { id, ...seen, ...state },
         );
-      } else if (!('isBlank' in seen)) {
+      } else if (seen.isBlank !== true) {
         // A class shows nothing until it has started.
         nodes.push(nodeOfClass(id, state as Fields));
       }

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { classProject } from './project.ts';
 
-const { search } = classProject();
+const { run, search } = classProject();
 const NAMED = { invariants: ['liveness/every-member-decides'] };
 
 /** A class that never decides. n1 leads. */
@@ -49,4 +49,36 @@ test('different members are told with their remedy, and equal members are not', 
   const equal = await search(stalled({ observed: 'electorates: [host.nodes]' }), NAMED);
   expect(equal.code).toBe(1);
   expect(equal.text).not.toContain('pre-votes');
+});
+
+test('the final state has the timers of each node, or says that it has none', async () => {
+  const body =
+    "if (host.id !== 'n1') clearInterval(beat); else setTimeout(function wait() {}, 6e4)";
+  const source = stalled({ body }).replace('setInterval', 'const beat = setInterval');
+  const { text } = await search(source, NAMED);
+  expect(text).toMatch(/pending timers of n1: .*\.js:3\); wait of 60000 ms \(\S+\.js:3\)/);
+  expect(text).toContain('n2 n3 have no pending timer');
+});
+
+test("a long story has each step of the schedule, and the stuck node's last change", async () => {
+  const source = `export default (host) => {
+    let beats = 0;
+    setInterval(function beat() {
+      const ping = { type: 'ping' + (beats % 12), padding: '-'.repeat(50) };
+      for (const to of host.peers) host.send(to, ping);
+      if (host.id !== 'n3' || beats < 30) beats++;
+    }, 100);
+    return { receive() {}, submit: () => false, observe: () => ({ decisions: [], beats }) };
+  };`;
+  const rounds = Array.from({ length: 10 }, (_, i) => ['fire n1 beat', `deliver n2<-n1 ping${i}`]);
+  const waits = [200, 200, 200, 400, 1000, 2000, 2000, 2000, 4000, 4000, 4000];
+  const commands = waits.map((ms, i) => [
+    `request n1 put key=progress value=${i + 1}`,
+    `run ${ms}ms`,
+  ]);
+  const schedule = [...rounds.flat(), 'pause n2', 'resume n2', ...commands.flat()];
+  const { text } = await run(source, { ...NAMED, schedule, duration: '25s' });
+  expect(text).toContain('the lines above are a selection');
+  for (let i = 0; i < 10; i++) expect(text).toMatch(new RegExp(`ms  n1 → n2 ping${i} `));
+  expect(text).toContain('n3 sets beats=30');
 });

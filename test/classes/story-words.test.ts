@@ -5,6 +5,7 @@ import type { Plain } from '../../sim/engine/index.ts';
 import { messageTexts } from '../../sim/programs/classes/deciding-fields.ts';
 import { envelopeOf } from '../../sim/programs/classes/messages.ts';
 import { titleOf } from '../../sim/programs/classes/timer-titles.ts';
+import { withShortDigests } from '../../sim/report/story/index.ts';
 import { classProject, moduleWith } from './project.ts';
 
 const { run } = classProject();
@@ -29,7 +30,40 @@ test('a schedule keeps the name of a timer, and its story has the better one', a
     setTimeout(() => self.engine().onTimeout(), 100);`);
   const { code, text } = await run(source, { schedule: ['fire n1 engine', 'fire n2 engine'] });
   expect(code, text).toBe(1);
-  expect(text).toContain("n2's onTimeout timer of 100 ms fires");
+  expect(text).toMatch(/n2's onTimeout timer of 100 ms \(node\d+\.js:4\) fires/);
+});
+
+test('a timer behind a wrapper has the line that called the wrapper', async () => {
+  const source = moduleWith(`const after = (ms, fn) => setTimeout(() => fn(), ms);
+    after(100, () => decisions.push(host.id));`);
+  const { text } = await run(source, { schedule: ['fire n1 fn', 'fire n2 fn'] });
+  expect(text).toMatch(/n2's fn timer of 100 ms \(node\d+\.js:3, from line 4\) fires/);
+});
+
+test('a node that is still loading has lost nothing', async () => {
+  const source = `export default async (host) => {
+    if (host.disk.read() !== null) await new Promise((end) => setTimeout(end, 50));
+    const { term, log } = host.disk.read() ?? { term: 1, log: [{ term: 1 }, { term: 1 }] };
+    host.disk.writeSync({ term, log: log.slice(0, 1) });
+    setTimeout(function fail() { throw new Error('enough'); }, 1000);
+    const state = { role: 'follower', term, votedFor: null, commitIndex: 0, log };
+    return { receive() {}, observe: () => state };
+  };`;
+  const faults = [{ at: '100ms', crash: ['n1'], for: '100ms' }];
+  const { text } = await run(source, { faults });
+  expect(text).toContain('n1 has lost entry 2 of term 1');
+  expect(text).not.toMatch(/term 0|entries 1–2/);
+});
+
+test('digests keep as much of their beginning as tells them apart', () => {
+  const [a, b, c] = ['3fa9c1e0', '3fa9c1e7', 'b0'].map((start) => start.padEnd(64, '5'));
+  const others = `n=${'1'.repeat(30)} hash 0cabba0df6024b44 at ${'folder/'.repeat(8)}`;
+  const texts = [`${a} ${b} ${others}`, `${c.slice(0, 16)}… 0x${c} ${'Qk9E'.repeat(10)}WQ==`];
+  const lines = withShortDigests(texts.map((text) => ({ at: 0, text, details: [] })));
+  expect(lines.map(({ text }) => text)).toEqual([
+    `3fa9c1e0… 3fa9c1e7… ${others}`,
+    'b05555… 0xb05555… Qk9EQk…',
+  ]);
 });
 
 function textsOf(bodies: readonly Plain[], violation = ''): string[] {

@@ -58,7 +58,7 @@ test('`known` accepts a timeout by its key', async () => {
 });
 
 slow(
-  'a stall keeps the words and the invariants of Raft, and shows its cycle in 45 rows',
+  'a stall keeps the words and the invariants of Raft, and adds at most 45 rows to the shrunk run',
   async () => {
     const [raft, node] = ['raft', 'node'].map((name) =>
       readFileSync(`test/examples/consensus/${name}.ts`, 'utf8'),
@@ -73,13 +73,16 @@ slow(
     expect(code, text).toBe(1);
     expect(text).toMatch(/becomes leader of term \d/);
     expect(text).toMatch(/n\d → n\d InstallSnapshot .* \(\d{3} times since \d+ ms\)/);
-    expect(text).toMatch(/Shrunk \d+ → \d+ events before the stall/);
+    const kept = Number(/Shrunk \d+ → (\d+) events before the stall/.exec(text)?.[1]);
     const { footer } = readTrace(readFileSync(trace)).trace ?? {};
     expect(footer?.verdicts.map(({ id }) => id)).toContain('raft/leader-completeness');
     const plain = plainStyle();
     const style = { ...plain, io: { ...plain.io, out: { isTty: true, columns: 73 } } };
     const lines = storyLines(footer?.story as StoryData).filter(({ isRecap }) => !isRecap);
-    const rows = formatLines(lines, style).trimEnd().split('\n');
+    const told = lines.flatMap(({ events = [] }) => events);
+    expect(told).toEqual(expect.arrayContaining(Array.from({ length: kept }, (_, i) => i)));
+    const others = lines.filter(({ event = kept }) => event >= kept);
+    const rows = formatLines(others, style).trimEnd().split('\n');
     expect(rows.length).toBeLessThanOrEqual(45);
   },
 );

@@ -110,7 +110,9 @@ mutants: [commit-old-term]
 `;
     const open = file('open.yaml', text);
     const { out } = await cli(['search', open, '--seed', '3', '--out', `${folder}/open/`]);
-    expect(out).toContain('Needs max_entries: 1, which the scenario does not set');
+    expect(out).toContain(
+      'Needs max_entries: 1: the search varies the options that a scenario does not set',
+    );
     const kept = readFileSync(`${folder}/open/open-3.yaml`, 'utf8');
     expect(kept).toMatch(/^options:\n {2}max_entries: 1\n\w/m);
   });

@@ -29,7 +29,8 @@ test('a report ends with the next command, and its stack begins in the test', ()
   const { message, stack = '' } = errorOf('throwing');
   expect(message.split('\n').at(-1)).toMatch(/^ {2}Check fix /);
   expect(message).not.toContain('key:');
-  const [, saved = ''] = /Its entry for `known` is in (.*)/.exec(message) ?? [];
+  const [, saved = ''] =
+    /To let the test pass until a fix, copy the entry for `known` from (.*)/.exec(message) ?? [];
   expect(readFileSync(saved, 'utf8')).toMatch(/- \{ invariant: .*, key: ".*no printer/);
   const frames = stack.slice(stack.indexOf('Check fix')).split('\n').slice(1);
   expect(frames[0]).toContain('report.test.ts');

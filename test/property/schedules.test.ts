@@ -120,7 +120,7 @@ describe('a failed property', () => {
     );
     const property = fc.property(schedules(leased), holds);
     const failing = () => fc.assert(property, { seed: 1, reporter: reportingTo(folder) });
-    const trace = join(folder, 'lock-1.msgpack');
+    const trace = join(folder, 'schedules-1.msgpack');
     expect(failing).toThrow(/seed: 1, path: "\d+", endOnFailure: true/);
     expect(failing).toThrow(/ms {2}n1's lease timer fires/);
     expect(failing).toThrow(`npx --no schism replay ${trace}`);
@@ -130,13 +130,13 @@ describe('a failed property', () => {
     const { code, out } = await cli(['replay', trace]);
     expect(out).toContain('the same run');
     expect(code).toBe(0);
-    expect((await cli([join(folder, 'lock-1.yaml'), '-q', '--no-trace'])).code).toBe(0);
+    expect((await cli([join(folder, 'schedules-1.yaml'), '-q', '--no-trace'])).code).toBe(0);
     // The same failure has the same files; another one with this seed replaces none.
     expect(failing).toThrow(`replay ${trace}`);
     const first = readFileSync(trace);
     const longer = fc.property(schedules(leased), (run) => run.holds() || run.steps.length < 12);
     const other = () => fc.assert(longer, { seed: 1, reporter: reportingTo(folder) });
-    expect(other).toThrow(`replay ${join(folder, 'lock-1-2.msgpack')}`);
+    expect(other).toThrow(`replay ${join(folder, 'schedules-1-2.msgpack')}`);
     expect(readFileSync(trace).equals(first)).toBe(true);
   });
 

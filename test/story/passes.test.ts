@@ -15,6 +15,17 @@ async function run(scenario: object, ...flags: string[]): Promise<string> {
 
 const shipped = async (name: string) => (await cli([`scenarios/${name}.yaml`, '--no-trace'])).out;
 
+test('faults that follow each other at once share a row of the table', async () => {
+  const faults = [
+    { at: '1s', crash: ['n1'] },
+    { at: '1000.2ms', pause: ['n2'], for: '1s' },
+  ];
+  const cluster = { protocol: 'raft', cluster_config: { nodes: 5 }, workload: { clients: 2 } };
+  const out = await run({ ...cluster, duration: '3s', faults });
+  expect(out).toMatch(/ 1000–2000 ms .* n1 down, n2 paused\n/);
+  expect(out).not.toContain('1000–1000');
+});
+
 test('each confirmation counts in one period, and a gap may span several', () => {
   const confirmedAt = [2, 10, 27];
   const periods = [0, 10, 20].map((fromUs) => ({ fromUs, toUs: fromUs + 10 }));

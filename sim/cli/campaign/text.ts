@@ -6,7 +6,7 @@ import {
   passedFaultModelNote,
 } from '../../report/index.ts';
 import { outcomeText } from '../../pipeline/index.ts';
-import { addTally, coveredBy, coveredText, exitRows, type Tally } from '../../evidence/index.ts';
+import { addTally, coveredBy, coveredRow, exitRows, type Tally } from '../../evidence/index.ts';
 import type { Reason } from '../../reasons/index.ts';
 import type {
   Finding,
@@ -81,7 +81,7 @@ export function reviewText(
   const all: Tally = {};
   for (const { happened } of summary.scenarios.values()) addTally(all, happened);
   // Journals written by earlier versions have no counts.
-  if ('runs' in all && outcome !== 'failed') rows.push(['Covered', coveredText(coveredBy(all))]);
+  if ('runs' in all && outcome !== 'failed') rows.push(coveredRow(coveredBy(all), session));
   rows.push(...exitRows(coveredBy(all)));
   if (since.length > 0) rows.push(['Since', since.join(', ')]);
   return [

@@ -52,10 +52,7 @@ function placeIn(trace: Trace, { at: asked, lenient }: ReplayFlags) {
     throw new UsageError(`--inspect: this trace has no events${remedy}`);
   }
   const last = events.length - 1;
-  const at =
-    asked === undefined
-      ? Math.min(Math.max(explain(trace)?.violation.event ?? last, 0), last)
-      : wholeNumber('--at', asked, last, 0);
+  const at = asked === undefined ? usualEvent(trace) : wholeNumber('--at', asked, last, 0);
   const event = events[at];
   const node = header.nodes[event?.actor ?? -1];
   if (event === undefined || node === undefined) {
@@ -74,4 +71,18 @@ function placeIn(trace: Trace, { at: asked, lenient }: ReplayFlags) {
     );
   }
   return { at, node, label: labelOf(event) };
+}
+
+/**
+ * The violation's event if a node handles it. For an answer that a client gets, the event that has
+ * sent it. Otherwise the last event of a node before it.
+ */
+export function usualEvent(trace: Trace): number {
+  const { header, events } = trace;
+  const last = events.length - 1;
+  const at = Math.min(Math.max(explain(trace)?.violation.event ?? last, 0), last);
+  const isAtNode = (index: number): boolean => (events[index]?.actor ?? -1) in header.nodes;
+  const { kind, cause = -1 } = events[at] ?? {};
+  if (kind === 'response' && isAtNode(cause)) return cause;
+  return events.findLast(({ index }) => index <= at && isAtNode(index))?.index ?? at;
 }

@@ -1,5 +1,5 @@
 /** The verdicts of `run --runs` as text. */
-import { coveredText, exitRows } from '../../evidence/index.ts';
+import { coveredRow, exitRows } from '../../evidence/index.ts';
 import { messagesOf } from '../../reasons/index.ts';
 import { outcomeText, passMark, warningsText, scenarioFlags } from '../../pipeline/index.ts';
 import {
@@ -35,7 +35,7 @@ export function verdictsText(result: StudyResult, flags: RunFlags, session: Sess
   return [
     verdicts,
     ...[...notes].map((note) => noteText(note, session)),
-    isPass ? table([['Covered', coveredText(covered)]], undefined, widthOf(session)) : '',
+    isPass ? table([coveredRow(covered, session)], undefined, widthOf(session)) : '',
   ].join('');
 }
 

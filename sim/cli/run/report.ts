@@ -3,7 +3,7 @@ import type { Violation } from '../../engine/index.ts';
 import { noteText, widthOf } from '../../support/io/index.ts';
 import { warningsIn } from '../../pipeline/index.ts';
 import { headText, quoted, table, type Session } from '../terminal/index.ts';
-import { coveredBy, coveredText, exitRows, tallyRun } from '../../evidence/index.ts';
+import { coveredBy, coveredRow, exitRows, tallyRun } from '../../evidence/index.ts';
 import { mutantTexts, protocolText } from '../../load/run/index.ts';
 import { latencyRows } from './latency.ts';
 import { reproduceRows, seedLabel } from './reproduce.ts';
@@ -110,7 +110,7 @@ export function printResult(
   const note = isClean ? passedFaultModelNote(plan.open.scenario, covered) : null;
   io.print(`${details}${verdictLine(outcome, session)}\n`);
   io.print(`${note === null ? '' : noteText(note, session)}\n`);
-  const rows = isClean ? [['Covered', coveredText(covered)] as const] : [];
+  const rows = isClean ? [coveredRow(covered, session)] : [];
   const latency = violation === null && outcome.figures ? latencyRows(outcome.figures) : [];
   io.print(table([...rows, ...latency, ...exitRows(covered)], 8, widthOf(session)));
   const unexpected = outcome.verdict.failures.filter(({ expected }) => !expected);

@@ -9,7 +9,7 @@ import {
 } from '../../pipeline/index.ts';
 import type { SearchTotals, SavedFailure, Verdict } from '../../pipeline/index.ts';
 import { noteText, widthOf } from '../../support/io/index.ts';
-import { coveredText, exitRows } from '../../evidence/index.ts';
+import { coveredRow, exitRows } from '../../evidence/index.ts';
 import { mutantTexts, protocolText } from '../../load/run/index.ts';
 import { headText, number, table, type Session } from '../terminal/index.ts';
 import { list } from '../../faults/index.ts';
@@ -79,7 +79,7 @@ export function printSearch(
   io.print(verdictLine(verdict, `in ${count(covered.runs, 'run')}`, session));
   const note = passedFaultModelNote(plan.subject.scenario, covered);
   if (note !== null && verdict.outcome === 'passed') io.print(noteText(note, session));
-  io.print(table([['Covered', coveredText(covered)]], undefined, columns));
+  io.print(table([coveredRow(covered, session)], undefined, columns));
   io.print(remarks);
 }
 

@@ -3,8 +3,18 @@
 /** Where the user's code has written or sent. */
 export interface CallSource {
   readonly kind: 'write' | 'send';
-  /** The call, and then some of its callers. */
-  readonly frames: readonly { readonly file: string; readonly line: number }[];
+  readonly frames: Frames;
+}
+
+/** A call, and then some of its callers. */
+export type Frames = readonly { readonly file: string; readonly line: number }[];
+
+interface PendingTimer {
+  readonly name: string;
+  /** Where it was set. */
+  readonly frames: Frames;
+  /** The delay with which it was set. */
+  readonly delayMs: number;
 }
 
 /** The last callback that ran in the event of a timer, because it was due before that timer. */
@@ -41,6 +51,8 @@ export interface ClassDetails {
   readonly submissions?: readonly Submission[];
   /** Replays the node, unless the source of a later step has been asked for. */
   readonly source: () => CallSource | undefined;
+  /** Where the timer that fired was set. It replays the node as `source` does. */
+  readonly timerFrames: () => Frames;
 }
 
 export interface StoryMessage {
@@ -83,6 +95,8 @@ export interface WithClassDetails<State = object> {
   readonly describeTogether?: (messages: readonly StoryMessage[], violation: string) => string[];
   /** What a story calls a timer that is set. Schedules keep `name`. */
   timerInStory?(state: State, name: string, key: string): string;
+  /** All timers of the class, also those that the engine does not see. It replays the node. */
+  readonly pendingTimers?: (state: State) => PendingTimer[];
   /** Whether its last input made it send, write, set a timer or show another state. */
   hasReacted?(state: State): boolean;
   /** Whether its last message changed what it shows, and `other` would have done just the same. */

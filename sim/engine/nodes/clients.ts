@@ -49,6 +49,14 @@ export interface Queueing {
   readonly needlessWaits: number;
 }
 
+/** By the kind of the workload: the scripted commands that the model of its history knows. */
+export const SCRIPTED_COMMANDS: Readonly<Record<string, readonly string[]>> = {
+  register: ['get', 'put'],
+  map: ['get', 'put', 'delete'],
+  append: ['get', 'put', 'append'],
+  counter: ['get', 'add'],
+};
+
 /** Records what clients see. */
 export interface HistorySink {
   invoked(client: number, sequence: number, command: Command, at: number, event: number): void;

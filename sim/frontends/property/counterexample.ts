@@ -95,8 +95,7 @@ function throwReport<T>(
   if (value instanceof Schedule) shrinkIfEnded(value, details.runConfiguration);
   keepRegression(value);
   const run = blamedIn(value);
-  const name = `${run.subject.file.replace(/\.ya?ml$/, '')}-${seed}`;
-  const place = (kept: Recording) => propertyPlace({ name, out: `${folder}/` }, kept, details);
+  const place = (kept: Recording) => propertyPlace({ seed, out: `${folder}/` }, kept, details);
   const own = said === RETURNED_FALSE ? 'The property returned false' : said.split('\n')[0];
   const others = values.filter((one) => one !== value).map((one) => fc.stringify(one));
   const rows = [

@@ -1,5 +1,5 @@
 /** Where the files of a property go. */
-import type { Place, Recording } from '../../pipeline/index.ts';
+import { testNameOf, type Place, type Recording } from '../../pipeline/index.ts';
 import { runningTest } from '../../support/io/index.ts';
 import { runIdOf } from '../../trace/index.ts';
 
@@ -8,11 +8,12 @@ const savedRuns = new Map<string, (string | null)[]>();
 
 /** A property has no name. Unless the runner names its test, it replaces only the very same run. */
 export function propertyPlace(
-  { name, out }: Place,
+  { out, seed }: { readonly out: string; readonly seed: number | string },
   { trace }: Recording,
   details: { readonly seed: number },
 ): Place {
   const test = runningTest(details);
+  const name = `${testNameOf(test?.file ?? process.argv[1] ?? 'property')}-${seed}`;
   const run = runIdOf(trace);
   const key = JSON.stringify([test, name, out]);
   const runs = savedRuns.get(key) ?? [];

@@ -47,7 +47,7 @@ export function judgeProperty<T>(
   );
   if (details.interrupted) verdicts.push(verdictOfCut(details, groups, judging));
   const { reasons, warnings = [] } = joinedVerdict(verdicts);
-  if (reasons.length === 0) printCovered(groups, details.numRuns);
+  if (reasons.length === 0) printCovered(groups, details);
   for (const message of new Set(messagesOf(warnings))) warn(message);
   if (reasons.length > 0) throw withTestFrames(() => new InconclusiveError(reasons));
   return undefined;
@@ -121,20 +121,25 @@ class Group {
     const subject = run && stoppingAt(run.subject, id);
     if (!subject) return null;
     const kept = run.record(subject);
-    const wanted = { name: `${subject.scenario.name}-${run.seed}`, out: `${this.out}/` };
+    const wanted = { seed: run.seed, out: `${this.out}/` };
     const place = kept && propertyPlace(wanted, kept, details);
     return saveWarning(kept, subject, { place, style: plainStyle() });
   }
 }
 
-function printCovered(groups: readonly Group[], values: number): void {
+function printCovered(
+  groups: readonly Group[],
+  details: Pick<fc.RunDetails<unknown>, 'numRuns' | 'verbose'>,
+): void {
+  const { numRuns: values, verbose } = details;
   const ran = groups.filter(({ tally }) => tally.runs !== undefined);
   if (ran.length === 0) return;
   const all: Tally = {};
   for (const { tally } of ran) addTally(all, tally);
   // A value may take several runs, or none.
   const tried = `${number(values)} ${values === 1 ? 'value' : 'values'} in `;
-  printPass((all.runs === values ? '' : tried) + coveredText(coveredBy(all)));
+  const more = verbose ? undefined : '`verbose: true`';
+  printPass((all.runs === values ? '' : tried) + coveredText(coveredBy(all), more));
   const notes = ran.flatMap(
     ({ first, tally }) =>
       passedFaultModelNote(first.source.subject.scenario, coveredBy(tally)) ?? [],

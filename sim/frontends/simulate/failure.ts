@@ -2,7 +2,13 @@
 import { readFileSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import { noteText, table, writtenPath, type Style } from '../../support/io/index.ts';
-import { failuresText, folderOf, moreTimeText, saveImported } from '../../pipeline/index.ts';
+import {
+  failuresText,
+  folderOf,
+  moreTimeText,
+  saveImported,
+  testNameOf,
+} from '../../pipeline/index.ts';
 import type { Place, SavedFailure, TestResult } from '../../pipeline/index.ts';
 import { rulesModule } from '../../programs/cluster/index.ts';
 import { changed, type Subject } from '../../load/run/index.ts';
@@ -100,8 +106,7 @@ export function placesOf(
   const key = JSON.stringify([file, names]);
   const call = (calls.get(key) ?? 0) + 1;
   calls.set(key, call);
-  const name =
-    caller === null ? 'programs' : basename(caller).replace(/(?:\.(?:test|spec))?\.\w+$/, '');
+  const name = caller === null ? 'programs' : testNameOf(caller);
   return (seed, out) => ({
     name: `${name}-${seed}`,
     out,

@@ -110,7 +110,8 @@ async function searchFile(file: string, options: object, folder: string): Promis
     );
   }
   const summary = summaryOf(target, { totals, saved, verdict });
-  if (saved === null) printPass(`${file}: ${coveredText(summary.covered)}`);
+  if (saved === null)
+    printPass(`${file}: ${coveredText(summary.covered, "the result's `covered`")}`);
   else printPass(`${file}: ${saved.violation.invariant} is violated, as the scenario expects`);
   const note = saved === null && passedFaultModelNote(subject.scenario, summary.covered);
   if (note) console.warn(note);

@@ -115,7 +115,7 @@ export async function simulated(given: unknown, caller: string | null): Promise<
     const reasons = whyInconclusive(verdict).join('\n');
     throw new SimulationError(`inconclusive: ${reasons}`, { verdict });
   }
-  printPass(coveredText(covered));
+  printPass(coveredText(covered, "the result's `covered`"));
   for (const message of messagesOf(verdict.warnings ?? [])) console.warn(`warning: ${message}`);
   const { warnings = [] } = verdict;
   return { runs, seed, covered, ...(warnings.length > 0 && { warnings }) };

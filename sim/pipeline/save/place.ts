@@ -82,6 +82,11 @@ export function baseNameOf(file: string): string {
   return file === '-' ? 'stdin' : basename(file).replace(/\.ya?ml$/i, '');
 }
 
+/** `raft` for `test/raft.test.ts`. */
+export function testNameOf(file: string): string {
+  return basename(file).replace(/(?:\.(?:test|spec))?\.\w+$/, '');
+}
+
 export function safeName(name: string): string {
   return name.replaceAll(/[^\p{L}\p{M}\p{N}_.-]+/gu, '-');
 }

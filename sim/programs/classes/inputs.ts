@@ -87,7 +87,7 @@ export class Inputs implements Forkable {
     step.seen = live.seen;
     this.failure = live.process.failure;
     if (this.failure !== null && live.ports.hasTimedOut) {
-      const again = this.replay(signer, true);
+      const again = this.replay(signer, 'all');
       again.play(step, signer);
       this.failure = again.process.failure ?? this.failure;
     }
@@ -99,10 +99,11 @@ export class Inputs implements Forkable {
     return outputs;
   }
 
-  /** New objects in the state after the last input. */
-  replay(signer: Signer, keepsStacks = false): LiveNode {
+  /** New objects in the state after the last input. `stacks`: of which calls they are kept. */
+  replay(signer: Signer, stacks: 'none' | 'timers' | 'all' = 'none'): LiveNode {
     const live = new LiveNode(this.code, this.start);
-    live.ports.keepsStacks = keepsStacks;
+    live.ports.keepsStacks = stacks === 'all';
+    if (stacks !== 'none') live.keepTimerFrames();
     for (const step of stepsTo(this.last, () => false)) {
       const { length } = step.results;
       live.play(step, signer);

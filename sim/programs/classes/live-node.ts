@@ -1,6 +1,7 @@
 /** The running objects of one node. It plays one step at a time. */
+import { basename } from 'node:path';
 import { inspect } from 'node:util';
-import type { ClassDetails, NodeId, Plain, Request, Response } from '../../engine/index.ts';
+import type { ClassDetails, Frames, NodeId, Plain, Request, Response } from '../../engine/index.ts';
 import { noteInputKind, type Timer, type Timers } from '../node/index.ts';
 import type { ClassCode } from './code.ts';
 import { callersNow, CREATE, currentFrames, isBugInSubmit, mistake } from './errors.ts';
@@ -10,7 +11,7 @@ import { ClassProcess } from './process.ts';
 import { guardThis, resultText, saysFailure, shapeProblem } from './returned.ts';
 import { commandFact, emptyFieldsOf } from './slips.ts';
 import type { Input, Output, Start, Step } from './step.ts';
-import { TICKS, TimerSlots } from './timers.ts';
+import { TICKS, TimerSlots, type Called } from './timers.ts';
 import { END_OF_TURN, Turns } from './turns.ts';
 import type { CreateNode, HostedNode } from './types.ts';
 import { isFields, restored, shown, stored, UncopyableError } from './values.ts';
@@ -24,6 +25,8 @@ type Submission = NonNullable<ClassDetails['submissions']>[number];
 const WRITES = new Set(['put', 'delete', 'append']);
 /** A node that was long overdue does not catch up with more timers than this in one event. */
 const MOST_TIMERS = 200;
+/** The call of `setTimeout` may be in a wrapper, so its caller is told too. */
+const TIMER_FRAMES = 2;
 /** The writes and timers for which the user's function may wait. */
 const MOST_WAITS = 200;
 /** The reads and other work for which that function or `observe` may wait within one event. */
@@ -57,6 +60,8 @@ export class LiveNode implements Owner {
   private readonly code: ClassCode;
   private readonly start: Start;
   readonly slots: TimerSlots;
+  /** Where each timer was set, if a replay keeps that. */
+  readonly timerFrames = new WeakMap<Timer, Frames>();
   private readonly turns = new Turns(this.work);
   /** In this step no message could arrive between two turns of the event loop. */
   private isUndisturbed = false;
@@ -64,6 +69,7 @@ export class LiveNode implements Owner {
   private readonly early: Input[] = [];
   private outputs: Output[] = [];
   private hasActed = false;
+  private lastFired: Called = { _onTimeout: null };
   /** The invariants must see each observation, so no further timer fires in this step. */
   private hasChanged = false;
   private isObserving = false;
@@ -83,6 +89,15 @@ export class LiveNode implements Owner {
     this.timers = this.process.instance.timers;
     this.ports = new HostPorts(this, start);
     this.slots = new TimerSlots(this.timers, this.ports.onTimeout);
+  }
+
+  keepTimerFrames(): void {
+    this.timers.onSet = (timer) => {
+      // A story names a timer often, so its place is short.
+      const frames = callersNow(this.code).slice(0, TIMER_FRAMES);
+      const short = frames.map(({ file, line }) => ({ file: basename(file), line }));
+      this.timerFrames.set(timer, short);
+    };
   }
 
   play(step: Step, signer: Signer): readonly Output[] {
@@ -183,8 +198,7 @@ export class LiveNode implements Owner {
       hasFired = timer === last;
       if (timer === null) before = { name: END_OF_TURN, isTimer: false, lateMs: late };
       else if (!hasFired)
-        before = { name: this.slots.titleOf(timer), isTimer: true, lateMs: now - dueAt };
-      if (timer !== null) this.step.timerMs = timer.ms;
+        before = { name: this.slots.titleOf(this.lastFired), isTimer: true, lateMs: now - dueAt };
     }
     if (before !== undefined) this.step.dueBefore = { ...before, isAlone: !hasFired };
     this.slots.renew(last);
@@ -193,10 +207,14 @@ export class LiveNode implements Owner {
   /** Each timer fires at its own time, as if the network had been silent meanwhile. */
   private fireUntilAction(): void {
     const { timers, step, process } = this;
+    let last: Timer | null = null;
     for (let count = 0; count < MOST_TIMERS && !this.hasActed; count++) {
-      if (timers.next > step.steady || this.hasChanged) return;
-      this.fireNext(Math.max(timers.next, process.instance.steady));
+      if (timers.next > step.steady || this.hasChanged) break;
+      last = this.fireNext(Math.max(timers.next, process.instance.steady)) ?? last;
     }
+    if (last === null) return;
+    const name = this.slots.titleOf(this.lastFired);
+    step.dueBefore = { name, isTimer: true, lateMs: 0, isAlone: true };
   }
 
   /** Runs the immediates that wait, or else the earliest timer, which it returns. */
@@ -207,6 +225,9 @@ export class LiveNode implements Owner {
       return null;
     }
     const timer = this.timers.take(Infinity) as Timer;
+    this.lastFired = { _onTimeout: timer._onTimeout };
+    this.step.timerMs = timer.ms;
+    if (this.ports.keepsStacks) this.step.timerFrames = this.timerFrames.get(timer) ?? [];
     if (!process.instance.endsPause(timer)) turns.noteInput();
     this.tick(now, () => process.instance.fire(timer));
     return timer;

@@ -6,7 +6,7 @@ import type { Digest, WithClassDetails } from '../../engine/index.ts';
 import { cautiousClient } from './client.ts';
 import { packageSizesOf, type ClassCode } from './code.ts';
 import { messageTexts } from './deciding-fields.ts';
-import { detailsSince, timerTitle } from './details.ts';
+import { detailsSince, pendingTimers, timerTitle } from './details.ts';
 import { mistake } from './errors.ts';
 import { stopAfterWrite } from './failed-writes.ts';
 import { Inputs } from './inputs.ts';
@@ -168,6 +168,7 @@ export function classProtocol(
     hasReacted: ({ $inputs }) => hasReacted($inputs),
     reactsAlike: ({ $inputs }, other) => reactsAlike($inputs, other as Envelope),
     timerInStory: ({ $inputs }, name, key) => timerTitle($inputs, name, key),
+    pendingTimers: ({ $inputs }) => pendingTimers($inputs),
     detailsSince: ({ $inputs }, steps) => detailsSince($inputs, steps),
     ...(decides && { decidedAtStart: probed.takesCommands ? decidedAtStart : 0 }),
   };

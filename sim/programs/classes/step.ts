@@ -2,6 +2,7 @@
 import type {
   CallSource,
   ClassDetails,
+  Frames,
   NodeId,
   Plain,
   Request,
@@ -55,6 +56,8 @@ export interface Step {
   seen: Fields | null;
   /** The delay of the last timer that it has fired. */
   timerMs?: number;
+  /** Where that timer was set, once a replay has kept the stacks. */
+  timerFrames?: Frames;
   dueBefore?: ClassDetails['dueBefore'];
   submissions?: NonNullable<ClassDetails['submissions']>;
   /** The writes of clients that it has confirmed. */

@@ -31,6 +31,9 @@ export interface TimerChange {
   readonly at: number | null;
 }
 
+/** A timer that is cleared loses its callback, so the name of one that has fired needs a copy. */
+export type Called = Pick<Timer, '_onTimeout'>;
+
 interface Slot {
   readonly name: string;
   readonly key: string;
@@ -62,12 +65,12 @@ export class TimerSlots {
     return this.ids.get(`${name}/${key}`)?.timer;
   }
 
-  private nameOf(timer: Timer): string {
+  private nameOf(timer: Called): string {
     return timer._onTimeout === this.onTimeout ? TIMEOUT : nameOf(timer);
   }
 
   /** Its name in a story. */
-  titleOf(timer: Timer): string {
+  titleOf(timer: Called): string {
     const { _onTimeout: callback } = timer;
     return (callback && callback !== this.onTimeout && titleOf(callback)) || this.nameOf(timer);
   }
@@ -131,7 +134,7 @@ const ANY_CALL = /\b(?!(?:function|async|if|for|while|catch|forEach|map|call)\b)
 const namesBySource = new Map<string, string>();
 
 /** `campaign` for `() => this.#campaign()`. Unlike a line, this name survives a fix of the code. */
-function nameOf({ _onTimeout: callback }: Timer): string {
+function nameOf({ _onTimeout: callback }: Called): string {
   const own = callback?.name ?? '';
   if (own !== '') return own.replaceAll(/bound |\W/g, '') || 'timer';
   const source = String(callback);

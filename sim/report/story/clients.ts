@@ -21,6 +21,8 @@ const MOST_ROWS = 7;
 const MOST_GROUPS = 4;
 /** Fewer operations give no rate. */
 const LEAST_CONFIRMED = 5;
+/** A row shows whole milliseconds. */
+const SHORTEST_US = 1000;
 const MOST_NAMES = 3;
 const NOTABLY_LONGER = 1.1;
 const CHANGING = 'changing faults';
@@ -96,11 +98,16 @@ export class Clients {
     ];
     const starts: Omit<Phase, 'toUs'>[] = [];
     let others: readonly string[] = [];
-    for (const at of times.filter((time) => time < endUs).toSorted((a, b) => a - b)) {
+    for (const at of times
+      .filter((time) => time === 0 || time <= endUs - SHORTEST_US)
+      .toSorted((a, b) => a - b)) {
       others = this.changes.get(at) ?? others;
       const lying = lyingPeriods.filter(({ fromUs, toUs }) => fromUs <= at && at < toUs);
       const faults = [...named(lying, verb(lying.length, 'lies', 'lie')), ...others];
-      if (faults.join() !== starts.at(-1)?.faults.join()) starts.push({ fromUs: at, faults });
+      // Faults that follow each other at once begin one period.
+      const isAtOnce = at - (starts.at(-1)?.fromUs ?? -Infinity) < SHORTEST_US;
+      const fromUs = (isAtOnce ? starts.pop()?.fromUs : undefined) ?? at;
+      if (faults.join() !== starts.at(-1)?.faults.join()) starts.push({ fromUs, faults });
     }
     return starts.map((start, i) => ({ ...start, toUs: starts[i + 1]?.fromUs ?? endUs }));
   }

@@ -9,6 +9,7 @@ export { foldNames } from '../../support/values/index.ts';
 export { describesMessage, readableIn } from './readable.ts';
 export { withoutAppendix, type Appendix, type FullStory, type TranscriptLine } from './appendix.ts';
 export { ownLineIn, thrownText } from './thrown.ts';
+export { withShortDigests } from './digests.ts';
 export { Ends } from './ends.ts';
 export { groupBy } from './group-by.ts';
 

@@ -21,6 +21,7 @@ import { Clients } from './clients.ts';
 import { differentMembers } from './members.ts';
 import { nodeRows, replicaText, shortLog } from './node-states.ts';
 import { overviewOfNotes, quotedNotes, type NodeNote } from './notes.ts';
+import { pendingTimerRows } from './pending-timers.ts';
 import { ScriptedRequests } from './scripted.ts';
 import { LostEntries } from './lost-entries.ts';
 import {
@@ -48,6 +49,8 @@ interface Settings {
   readonly mayLieAtRandom?: boolean;
   /** The events of its run were chosen by a shrink or by hand. */
   readonly isShrunk?: boolean;
+  /** The scenario has a schedule, so a shrink has chosen single events, and not only faults. */
+  readonly hasSchedule?: boolean;
   /** The scenario's `shows`. Notes of these kinds are marked. */
   readonly shows?: readonly string[];
   /** It gives the entries of a short log at the end. */
@@ -199,7 +202,8 @@ export class Story extends Teller implements RunObserver {
     const steps = this.recordedSteps();
     if (scope === null)
       return failureStory(world, { ...known, told: null, cycle: steps.tellCycle(world) });
-    const told = steps.tellStall(scope, world, rowsForStall(start, overview));
+    const { hasSchedule = false } = this.settings;
+    const told = steps.tellStall({ ...scope, hasSchedule }, world, rowsForStall(start, overview));
     return failureStory(world, { ...known, told });
   }
 
@@ -288,7 +292,7 @@ export class Story extends Teller implements RunObserver {
       (showsReplicas ? replicaText(world, state, this.panel) : undefined);
     const details = [
       ...nodeRows(world.nodes, stateText),
-      ...(isHang(world) ? differentMembers(world, seen) : []),
+      ...(isHang(world) ? [...pendingTimerRows(world), ...differentMembers(world, seen)] : []),
       moreNotes,
       byzantine.summary(),
       this.lost.retriesText(),
@@ -344,7 +348,7 @@ export class Story extends Teller implements RunObserver {
     const seen = state === null || status === 'down' ? null : world.protocol.observe(state);
     this.elections.see(world, node, this.seen[node] ?? null, seen);
     this.seen[node] = seen;
-    if (seen === null) return;
+    if (seen === null || seen.isBlank === true) return;
     const stands = this.summaries.see(world, node);
     if (stands !== null) this.moments.push(stands);
     const { lost, decided } = entries.see(node, seen);

@@ -1,16 +1,10 @@
 /** Validates the scripted requests that count in the clients' history. */
+import { SCRIPTED_COMMANDS } from '../../engine/index.ts';
 import type { ProtocolEntry } from '../catalogue.ts';
 import type { Scenario } from '../schema/scenario.ts';
 import { inFull } from '../schema/clients.ts';
 import type { Located } from './issues.ts';
 
-/** By the kind of the workload: the commands that its model of a history knows. */
-const COMMANDS: Readonly<Record<string, readonly string[]>> = {
-  register: ['get', 'put'],
-  map: ['get', 'put', 'delete'],
-  append: ['get', 'put', 'append'],
-  counter: ['get', 'add'],
-};
 const REGISTER_KEY = 'k1';
 const NEEDS_QUORUM =
   'a client of this protocol needs equal answers of several nodes: remove in_history';
@@ -42,7 +36,7 @@ function trustsNoNode(entry: ProtocolEntry | undefined): boolean {
 }
 
 function problemOf({ type, key }: Request, kind: string): string | null {
-  const known = COMMANDS[kind];
+  const known = SCRIPTED_COMMANDS[kind];
   if (known === undefined)
     return `a history of the kind ${kind} takes no request: remove in_history`;
   if (!known.includes(type as string)) {

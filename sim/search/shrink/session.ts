@@ -3,7 +3,7 @@
  * candidate starts from the snapshot before its first difference.
  */
 import { aside, EventKind, takeSteps } from '../../engine/index.ts';
-import { rebuildWorkOf, shrinkWorkOf } from '../../engine/index.ts';
+import { rebuildWorkOf, SCRIPTED_COMMANDS, shrinkWorkOf } from '../../engine/index.ts';
 import type { FaultAction, Violation, World } from '../../engine/index.ts';
 import { giveInputs } from '../../trace/index.ts';
 import { byCause, type Find } from './causes.ts';
@@ -178,6 +178,17 @@ export class Session {
 
   get runsClass(): boolean {
     return this.root?.protocol.hasOpaqueState === true;
+  }
+
+  /**
+   * Whether scripted requests may stand for the clients in the history. All have one client's name,
+   * so a node that remembers requests would take some for repeats.
+   */
+  get mayScriptHistory(): boolean {
+    const { protocol, clientsConfig } = this.root ?? {};
+    const isKnown = (clientsConfig?.workload.kind ?? '') in SCRIPTED_COMMANDS;
+    const trustsOneAnswer = protocol?.takesRequestsOnce === true && protocol.signsRequests !== true;
+    return isKnown && trustsOneAnswer && this.options.violation.invariant.startsWith('history/');
   }
 
   get runsClassWithViews(): boolean {

@@ -20,7 +20,7 @@ interface Notice {
 
 /** Attaches a debugger to a replay, and lets it run to a breakpoint in `#onAppend`. */
 async function expectBreakpoint({ folder }: Journey): Promise<void> {
-  const words = [`node_modules/schism/${MAIN}`, 'replay', 'out/node-1.msgpack', '--inspect'];
+  const words = [`node_modules/schism/${MAIN}`, 'replay', 'out/raft-1.msgpack', '--inspect'];
   const replay = spawn(process.execPath, words, { cwd: folder });
   onTestFinished(() => void replay.kill('SIGKILL'));
   let address: string | undefined;
@@ -69,7 +69,7 @@ test('the guide leads from a class to a failing property and its replay', async 
   expect(unfolded(failed)).toContain(replay.trim());
   expectExcerpt(page, blocks(page, 'text')[0] ?? '', failed);
   expect(await project.run(replay)).toContain('the same run');
-  expect(project.read('out/node-1.html')).toContain('drops entr');
+  expect(project.read('out/raft-1.html')).toContain('drops entr');
   await expectBreakpoint(project);
   expect(await project.run(`${search} --seed 1`, 1)).toContain('✗ raft/');
 });

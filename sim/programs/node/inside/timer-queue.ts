@@ -125,6 +125,8 @@ export class Timers {
   private added = 0;
   /** The number of timers that keep the process alive. */
   referenced = 0;
+  /** Sees each new timer while its caller is on the stack. */
+  onSet: ((timer: Timer) => void) | null = null;
 
   constructor(owner: Owner) {
     this.owner = owner;
@@ -148,6 +150,7 @@ export class Timers {
   set(call: Call, ms: unknown, args: readonly unknown[] = [], repeats = false): Timer {
     const timer = new Timer(this.owner, call, delayOf(ms), args, repeats);
     this.add(timer);
+    this.onSet?.(timer);
     return timer;
   }
   /** Sets an unreferenced timer that Node does not have. Its delay may be below a millisecond. */

@@ -8,12 +8,13 @@ import { epochsIn, type Repetition } from './cycle.ts';
 import { actorName, inputOf } from './inputs.ts';
 import { rowsOfText } from './rows.ts';
 import type { Step } from './step.ts';
-import { changesText } from './text.ts';
+import { changesText, timerPlace } from './text.ts';
 
 const MOST_ROWS = 16;
 /** The links of one type of message have separate rows, unless that takes more than this. */
 const MOST_VARIANTS = 2;
 const MOST_NAMES = 7;
+const MOST_PLACES = 3;
 /** A cluster may need a few elections after a fault, so a smaller rise of an epoch says nothing. */
 const LEAST_RISE = 3;
 const MOST_RISES = 3;
@@ -25,6 +26,8 @@ interface Sampled extends Repetition {
   readonly receiver: string;
   /** Its events among the recorded steps. */
   readonly events: readonly number[];
+  /** Where a class has set this timer, from the second time on. */
+  readonly places: readonly string[];
   /** The fields of its last message. */
   readonly lastFields: string;
   /** The fields of one of its messages. */
@@ -94,6 +97,8 @@ function sampled(
     sender,
     receiver,
     lastFields: content,
+    // The latest comes first, so that one replay of a node serves all.
+    places: own.slice(1).toReversed().map(timerPlace).filter(Boolean),
     events: own.map(({ event }) => event),
   };
   const sample = own.length > 1 ? own.at(-1) : undefined;
@@ -135,9 +140,11 @@ function partText(part: readonly Sampled[], longest: number): string {
   const { type, last, fields, result } = sample as Sampled;
   const receivers = namesText(part.map(({ receiver }) => receiver));
   const senders = namesText(part.flatMap(({ sender }) => sender ?? []));
+  const places = [...new Set(part.flatMap((one) => one.places))].slice(0, MOST_PLACES);
+  const place = places.length === 0 || longest === 0 ? '' : ` (${places.join('; ')})`;
   const input =
     last.kind === EventKind.timer
-      ? `the ${type} timer of ${receivers} fires`
+      ? `the ${type} timer${place} of ${receivers} fires`
       : `${senders} → ${receivers} ${type} ${cut(fields, longest)}`.trimEnd();
   const sinceUs = Math.min(...part.map((one) => one.sinceUs));
   const outcome = result === '' || longest === 0 ? '' : `: ${cut(result, longest)}`;

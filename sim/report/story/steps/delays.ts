@@ -43,8 +43,8 @@ export class Delays {
   see(node: number, state: object, isRestart: boolean): void {
     const { eventIndex, protocol } = this.world;
     const own = this.epochs[node] as Epoch[];
-    const { epoch } = protocol.observe(state);
-    if (own.at(-1)?.epoch !== epoch) own.push({ since: eventIndex, epoch });
+    const { epoch, isBlank = false } = protocol.observe(state);
+    if (!isBlank && own.at(-1)?.epoch !== epoch) own.push({ since: eventIndex, epoch });
     if (isRestart) this.restarts.set(node, eventIndex);
   }
 

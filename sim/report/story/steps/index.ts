@@ -5,4 +5,5 @@ export { lyingAtTimesText, MOST_PERIODS } from './lies.ts';
 export { attempt, brief, isOnMessage } from './step.ts';
 export { isHang, SHORT_RUN, type Told } from './tell.ts';
 export { rowsOfLines } from './rows.ts';
+export { framesText } from './text.ts';
 export { restates } from './restated.ts';

@@ -12,7 +12,7 @@ const MOST_FAULTS = 12;
 const MOST_LIES = 6;
 const MOST_MILESTONES = 6;
 /** A shrink that has left more events has stopped early, so most of them are routine. */
-const LONGEST_SHRUNK = 200;
+export const LONGEST_SHRUNK = 200;
 /** In a run that is not shrunk, only this many of the nearest causes have a line. */
 const MOST_ROUTINE_CAUSES = 5;
 /** With its first line, the first wrong step and the final state, such a story has 20 rows. */

@@ -120,9 +120,16 @@ function reader<Held>(
 ): Reader {
   const held = world.nodes.map(({ state }) => state && attempt(() => read(state)));
   const unreadable = new Set<number>();
-  return (node, isRestart) => {
+  const loading = new Set<number>();
+  return (node, hasRestarted) => {
     const state = world.nodes[node]?.state ?? null;
     if (state === null || unreadable.has(node)) return NOTHING;
+    // Only a node that has loaded shows what its restart has lost.
+    const isRestart = loading.delete(node) || hasRestarted;
+    if (isRestart && world.protocol.observe(state).isBlank === true) {
+      loading.add(node);
+      return NOTHING;
+    }
     const before = held[node] ?? null;
     const reading = attempt(() => {
       const now = read(state);

@@ -13,6 +13,7 @@ import { Cycle, disturbs } from './cycle.ts';
 import { Delays, type OverdueTimer } from './delays.ts';
 import { actorName, asItRan, inputOf, timerInStory, withDecidingFields } from './inputs.ts';
 import { isRaft, readerOf, type Reader, type Reading } from './readers.ts';
+import { scriptInHistory } from './script-history.ts';
 import { scheduleGroups } from './schedule.ts';
 import { cycleLines, tellStall } from './stall.ts';
 import { brief, isDelivery, isOnMessage, type Effect, type Step } from './step.ts';
@@ -34,13 +35,23 @@ export interface Scope {
   readonly hasRandomLies?: boolean;
   /** Its events were chosen by a shrink or by hand. */
   readonly isShrunk?: boolean;
+  /** They were chosen one by one. */
+  readonly hasSchedule?: boolean;
 }
 
 /** What the current event has done so far. */
 interface Current {
   readonly input: Pick<
     Step,
-    'sender' | 'type' | 'content' | 'request' | 'message' | 'notes' | 'isForged' | 'isLost'
+    | 'sender'
+    | 'type'
+    | 'content'
+    | 'request'
+    | 'sequence'
+    | 'message'
+    | 'notes'
+    | 'isForged'
+    | 'isLost'
   >;
   readonly wasUp: boolean;
   readonly logs: LogEvent[];
@@ -142,6 +153,8 @@ export class Steps implements RunObserver {
     if (current.wasUp && nodes[0]?.status === 'down') {
       current.outcomes.push({ who: nodes[0].id, changes: ['exits'] });
     }
+    const script = scriptInHistory(world, event);
+    if (script.answer !== undefined) current.outcomes.push(script.answer);
     const step: Step = {
       event: index,
       at,
@@ -149,6 +162,7 @@ export class Steps implements RunObserver {
       cause,
       actors: [actorName(world, actor) ?? ''],
       ...current.input,
+      ...(script.client !== undefined && { sender: script.client }),
       ...(kind === EventKind.timer && ofClass && asItRan(current.input, ofClass)),
       ...(kind === EventKind.invoke && { content: this.openCommand(actor) }),
       ...(kind === EventKind.fault && this.faultOf(current)),
@@ -174,7 +188,8 @@ export class Steps implements RunObserver {
   }
 
   /** The lines of a stall, in at most `rows` rows. `world` is as for `tell`. */
-  tellStall({ events = Infinity }: Scope, world: World, rows: number): Told {
+  tellStall(scope: Scope, world: World, rows: number): Told {
+    const { events = Infinity, isShrunk = false, hasSchedule = false } = scope;
     const { cycle } = this;
     const { shows = [] } = this.settings;
     const steps = this.all.slice(0, events);
@@ -182,6 +197,8 @@ export class Steps implements RunObserver {
       shows,
       cycle,
       rows,
+      isShrunk,
+      hasSchedule,
       overdue: this.overdueAfter(steps, world),
     });
   }

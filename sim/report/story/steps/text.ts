@@ -1,5 +1,5 @@
 /** The words of one line: its input, what is unusual about that, and what it changed. */
-import { EventKind } from '../../../engine/index.ts';
+import { EventKind, type Frames } from '../../../engine/index.ts';
 import { ms, verb } from '../../../faults/index.ts';
 import { LARGE, untilText } from '../format.ts';
 import { groupBy } from '../group-by.ts';
@@ -21,12 +21,22 @@ export function textOf(group: Group, decision = ''): string {
 export function sourceText({ main }: Group): string {
   const source = attempt(() => main.ofClass?.source());
   if (!source || source.frames.length === 0) return '';
-  const places = source.frames.flatMap(({ file, line }, i) => {
-    const callee = source.frames[i - 1];
+  return ` [${source.kind} at ${framesText(source.frames)}]`;
+}
+
+/** `raft.ts:60, from line 131` */
+export function framesText(frames: Frames): string {
+  const places = frames.flatMap(({ file, line }, i) => {
+    const callee = frames[i - 1];
     if (file !== callee?.file) return [`${file}:${line}`];
     return line === callee.line ? [] : [`line ${line}`];
   });
-  return ` [${source.kind} at ${places.join(', from ')}]`;
+  return places.join(', from ');
+}
+
+/** Where the timer that fires in this step was set, or ''. */
+export function timerPlace({ kind, ofClass }: Step): string {
+  return kind === EventKind.timer ? framesText(attempt(() => ofClass?.timerFrames()) ?? []) : '';
 }
 
 function electionText({ steps, main }: Group, voters: readonly string[]): string {
@@ -51,7 +61,9 @@ function inputText({ steps, main }: Group): string {
       // A library that wraps its timers has one name for all of them.
       const timerMs = main.ofClass?.timerMs;
       const delay = timerMs === undefined ? '' : ` of ${ms(1000 * timerMs)}`;
-      return `${actor}'s ${type} timer${delay} fires${content === '' ? '' : ` for ${content}`}`;
+      const place = timerPlace(main);
+      const timer = `${actor}'s ${type} timer${delay}${place === '' ? '' : ` (${place})`}`;
+      return `${timer} fires${content === '' ? '' : ` for ${content}`}`;
     }
     case EventKind.disk:
       if (type !== '') return `${actor}'s ${type.replaceAll('-', ' ')} ends`;

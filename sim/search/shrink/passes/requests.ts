@@ -4,27 +4,36 @@ import type { Move } from '../move.ts';
 import type { Variant } from '../variant.ts';
 
 /**
- * A client's request needs its invocation, and often timeouts, retries and refusals. A scripted
- * request needs none of these. If the violation is in the clients' history, the candidate fails and
- * the clients stay. Null if there are no clients.
+ * A client's request needs its invocation, and often timeouts, retries and refusals. Its command
+ * and its node are drawn by the time, so they change when an earlier event is removed. A scripted
+ * request has none of this. Null if there is no client to replace.
  */
-export function plainRequests(moves: readonly Move[], variant: Variant): readonly Move[] | null {
-  if (variant.clients === 0) return null;
-  return moves.flatMap((move) => replaced(move, variant.nodes));
+export function plainRequests(
+  moves: readonly Move[],
+  { clients, nodes }: Variant,
+  isInHistory = false,
+): readonly Move[] | null {
+  if (clients === 0 || (isInHistory && moves.every(({ actor }) => actor < nodes))) return null;
+  return moves.flatMap((move) => replaced(move, nodes, isInHistory));
 }
 
-function replaced(move: Move, nodes: number): readonly Move[] {
+function replaced(move: Move, nodes: number, isInHistory: boolean): readonly Move[] {
   const { actor, kind, from, payload } = move;
   if (kind === EventKind.request && from >= nodes) {
     const { command } = payload as Request;
-    return isScalar(command) ? requestMoves(move, command) : [];
+    return isScalar(command)
+      ? requestMoves(move, { command, ...(isInHistory && { isInHistory }) })
+      : [];
   }
   return actor >= nodes ? [] : [move];
 }
 
 /** The fault that creates the request, and the request's arrival. */
-function requestMoves(move: Move, command: Command): readonly Move[] {
-  const payload: FaultAction = { kind: 'request', node: `n${move.actor + 1}`, command };
+function requestMoves(
+  move: Move,
+  request: Pick<Request, 'command' | 'isInHistory'>,
+): readonly Move[] {
+  const payload: FaultAction = { kind: 'request', node: `n${move.actor + 1}`, ...request };
   const fault = { kind: EventKind.fault, actor: -1, from: -1, what: 'request', content: null };
   return [
     { ...move, ...fault, payload },

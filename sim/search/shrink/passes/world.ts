@@ -17,8 +17,11 @@ export function simplifyWorld(session: Session): void {
   const certain = session.moves.map(atOnce).flatMap(withoutRandomness);
   const worlds = simplerVariants(variant, session.moves);
   const plain = plainRequests(certain, variant);
+  const inHistory = session.mayScriptHistory ? plainRequests(certain, variant, true) : null;
   const tries = [
     ...[...worlds, variant].map((world) => ({ moves: plain, world: { ...world, clients: 0 } })),
+    // The history belongs to the clients, so they stay, and are idle.
+    ...[...worlds, variant].map((world) => ({ moves: inHistory, world })),
     ...worlds.map((world) => ({ moves: certain, world })),
     ...worlds.map((world) => ({ moves: session.moves, world })),
     { moves: certain, world: variant },
