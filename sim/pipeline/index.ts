@@ -11,7 +11,7 @@ export { failureOf, needsTime, shrinkRequestOf, type Failure } from './failure.t
 export { extraRuns } from './find/extra-runs.ts';
 export { withFaultModel } from './find/fault-model.ts';
 export { find, improve } from './find/find.ts';
-export { openTrace } from './open-trace.ts';
+export { openTrace, scenarioOfTrace } from './open-trace.ts';
 export { failureIn, violationOf } from './shrink/from-trace.ts';
 export { SearchTotals } from './find/totals.ts';
 export {
@@ -115,7 +115,7 @@ export { failuresText } from './explain/failures-text.ts';
 export { regressionsFirst } from './recheck/first.ts';
 export { Regressions } from './recheck/folder.ts';
 export { knownIn, publicNames, type PastFailure, type Regression } from './recheck/known.ts';
-export { replacedInChanges, replacedInDraft } from './recheck/secrets.ts';
+export { replacedInChanges } from './recheck/secrets.ts';
 export {
   openOrigin,
   originOfTrace,
@@ -146,3 +146,4 @@ export { addLogToError, checkSearchable, withLog } from './save/inconclusive-log
 export { playToVerdict, type RepeatCause } from './ending/single-run.ts';
 export { exhaustWithGoals, type GoalsExhausted } from './witness/exhaust.ts';
 export { witnessSummary, witnessText, type WitnessSummary } from './witness/save.ts';
+export { hidingSecrets, traceWithoutSecrets } from './save/trace-secrets.ts';

@@ -1,5 +1,5 @@
 /** Builds the story of a recorded run by repeating the run with a story observer. */
-import { catalogue as shipped, catalogueFor } from '../load/registry/index.ts';
+import { catalogue as shipped, catalogueFor, withKnownSecrets } from '../load/registry/index.ts';
 import { loadScenario, prepare, type Catalogue, type Prepared } from '../scenario/index.ts';
 import { withChecksOf, followPrepared, readTrace, runScenario } from '../trace/index.ts';
 import type { RunObserver } from '../trace/index.ts';
@@ -26,7 +26,9 @@ export function replayStory(
   // A failure gets its story however long it is, but only once.
   if (store.count > MOST_EVENTS && (violation === null || saved !== null)) return saved;
   const { seed, scenario } = store.header;
-  const loaded = loadScenario(scenario.text, { file: scenario.file, catalogue });
+  // Without the user's code, its secrets are of no use.
+  const text = catalogue === shipped ? scenario.text : withKnownSecrets(scenario.text);
+  const loaded = loadScenario(text, { file: scenario.file, catalogue });
   if (!loaded.ok) return null;
   const prepared = withChecksOf(store.footer, prepare(loaded.scenario, { seed, catalogue }));
   const story = storyFor(prepared, undefined, isShrunk);
@@ -75,5 +77,6 @@ function follow(bytes: Uint8Array, prepared: Prepared, story: RunObserver): bool
  */
 export async function catalogueOf(bytes: Uint8Array): Promise<Catalogue> {
   const scenario = openStore(bytes).store?.header.scenario;
-  return scenario === undefined ? shipped : catalogueFor(scenario.text, scenario.file, shipped);
+  if (scenario === undefined) return shipped;
+  return catalogueFor(withKnownSecrets(scenario.text), scenario.file, shipped);
 }

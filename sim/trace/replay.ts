@@ -8,6 +8,7 @@ import {
   takeSteps,
 } from '../engine/index.ts';
 import type { SendRecord, Strategy, Violation } from '../engine/index.ts';
+import { isSameButHidden } from '../support/values/index.ts';
 import { describeDifferences, differences } from './difference.ts';
 import { Digest } from './digest.ts';
 import { ReplayStrategy } from './draws.ts';
@@ -231,7 +232,7 @@ function compareStates(
     // Only a state that seems to differ is worth a plain copy.
     if (same(before, { status, incarnation, state })) continue;
     const actual = { status, incarnation, state: own(state) };
-    if (same(before, actual)) continue;
+    if (same(before, actual) || isSameButHidden(before, actual)) continue;
     const list = describeDifferences(differences(before, actual), 'trace', 'run');
     const when = to < from ? 'at the beginning' : `after events ${from} to ${to}`;
     return differs(Math.min(from, to), `the state of ${id} differs ${when}: ${list.join('; ')}`);
@@ -280,7 +281,7 @@ function compareEnd(trace: Trace, world: World, isExact: boolean): Divergence | 
       `the verdict differs: the run violates ${now}, the trace ${before}`,
     );
   }
-  if (!isExact || same(withoutWording(actual), withoutWording(recorded))) return null;
+  if (!isExact || isSameButHidden(withoutWording(recorded), withoutWording(actual))) return null;
   const list = describeDifferences(differences(recorded, own(actual)), 'trace', 'run');
   return differs(events.length, `the verdict differs: ${list.join('; ')}`);
 }

@@ -6,6 +6,7 @@ import { expect } from 'vitest';
 import { simulate } from '../../sim/index.ts';
 import { redis } from '../../sim/programs/stand-ins/index.ts';
 import { openStore } from '../../sim/report/viewer/index.ts';
+import { foreignCode } from '../../sim/load/registry/index.ts';
 import { cli } from '../cli/harness.ts';
 import { failureOf } from '../simulate/phases/project.ts';
 import { project, useProjects } from './project.ts';
@@ -147,7 +148,11 @@ const shop = () =>
   });
 
 slow('a failure replays, and its report, page and scenario have no secrets', async () => {
-  const message = await failureOf(simulate({ ...once, compose: join(shop(), 'compose.yaml') }));
+  const folder = shop();
+  // The command's file is outside of this project, and the user has not run it yet.
+  const foreign = await foreignCode('compose: ./compose.yaml', join(folder, 'scenario.yaml'));
+  expect(foreign.join()).toContain('api.mjs');
+  const message = await failureOf(simulate({ ...once, compose: join(folder, 'compose.yaml') }));
   // A container does not reach published ports on its own localhost.
   expect(message).toContain('-NOAUTH,ECONNRE ***');
   const trace = /\S+\.msgpack/.exec(message)?.[0] ?? '';
@@ -155,15 +160,12 @@ slow('a failure replays, and its report, page and scenario have no secrets', asy
   const html = readFileSync(page, 'utf8');
   const embedded = gunzipSync(Buffer.from(/"data":"([^"]+)"/.exec(html)?.[1] ?? '', 'base64'));
   expect(openStore(embedded, true).store?.count).toBe(openStore(readFileSync(trace)).store?.count);
-  const shared = [message, html, embedded.toString(), readFileSync(scenario, 'utf8')].join();
+  const files = [scenario, trace].map((path) => readFileSync(path, 'utf8'));
+  const shared = [message, html, embedded.toString(), ...files].join();
   expect(SECRETS.filter((secret) => shared.includes(secret))).toEqual([]);
   expect(embedded.toString()).toContain('redis://:***@cache ***');
-  // The command's file is outside of this project, and the user has not run the scenario yet.
-  expect((await cli(['replay', trace], { isWary: true })).err).toMatch(
-    /code outside this project: \S+api\.mjs/,
-  );
   expect((await cli(['run', scenario, '--no-trace', '--no-html'])).out).toContain('-NOAUTH');
-  expect(await cli(['replay', trace])).toMatchObject({ code: 0 });
+  expect(await cli(['replay', trace], { isWary: true })).toMatchObject({ code: 0 });
 });
 
 slow('a scenario file names a Compose file, and changes one of its services', async () => {

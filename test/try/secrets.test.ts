@@ -27,10 +27,10 @@ function withEnv(text: string): string {
   return folder;
 }
 
-function sentIn(folder: string, source: string): Promise<unknown[]> {
+function sentIn(folder: string, source: string, env = {}): Promise<unknown[]> {
   const read = (file: string) => readFileSync(join(folder, file), 'utf8');
   return sentBy(source, {
-    process: { getBuiltinModule: () => ({ parseEnv, readFileSync: read }) },
+    process: { env, getBuiltinModule: () => ({ parseEnv, readFileSync: read }) },
   });
 }
 
@@ -80,7 +80,8 @@ test('names that equal a value stay, and a secret without a file is only sent', 
   expect(shown).toContain(
     "`/bookings/${envSecret('TEST_SECRET_1')}?bookings=${envFile('.env', 'DB')}`",
   );
-  expect(await sentIn(folder, source)).toEqual([path]);
+  expect(source).not.toContain('tok-');
+  expect(await sentIn(folder, source, { TEST_SECRET_1: 'tok-0123456789abcdef' })).toEqual([path]);
   await expect(sentIn(folder, shown)).rejects.toThrow('set TEST_SECRET_1 in .env');
   const completed = project({ '.env': 'DB=bookings\nTEST_SECRET_1=tok-0123456789abcdef' });
   expect(await sentIn(completed, shown)).toEqual([path]);

@@ -4,11 +4,16 @@ import { replayStory, storyJson, storyLines, whyText } from '../../report/index.
 import { explain, violationText } from '../../trace/index.ts';
 import { ExitCode, type Session } from '../terminal/index.ts';
 import type { ExplainFlags } from './flags.ts';
-import { readTraceFile } from '../input/index.ts';
+import { learnOlderSecrets, readTraceFile } from '../input/index.ts';
 
-export function explainCommand(path: string, flags: ExplainFlags, session: Session): ExitCode {
+export async function explainCommand(
+  path: string,
+  flags: ExplainFlags,
+  session: Session,
+): Promise<ExitCode> {
   const file = readTraceFile(path, session, 'explain');
   const { trace, isWhole } = file;
+  await learnOlderSecrets(trace);
   const needs = rareNeeds(trace);
   const found = explain(trace);
   // A witness has a story, but no violation.

@@ -17,7 +17,7 @@ export function registerExplain(program: Command, io: Io): void {
     .action(async (path: string, _flags: object, command: Command) => {
       const flags = command.optsWithGlobals<ExplainFlags>();
       const { explainCommand } = await import('./command.ts');
-      io.exit(explainCommand(path, flags, sessionOf(io, flags)));
+      io.exit(await explainCommand(path, flags, sessionOf(io, flags)));
     });
 }
 

@@ -9,7 +9,13 @@ export {
   type Attempt,
   type Usable,
 } from './scenario-files.ts';
-export { authorizeCode, readTraceBytes, readTraceFile, unusableTrace } from './trace-file.ts';
+export {
+  authorizeCode,
+  learnOlderSecrets,
+  readTraceBytes,
+  readTraceFile,
+  unusableTrace,
+} from './trace-file.ts';
 export { optionsOf } from './options.ts';
 export { onDisk } from './on-disk.ts';
 export { parseBounds } from './bounds.ts';

@@ -1,9 +1,16 @@
 /** Reads a trace file, or the intact part of a damaged one. */
 import { existsSync } from 'node:fs';
 import { dirname, relative, resolve } from 'node:path';
-import { codeNamedIn, foreignCode } from '../../load/registry/index.ts';
-import { filesNamedIn, isWritten } from '../../scenario/index.ts';
-import { foreignFile, omittedText, readPaged, type Trace } from '../../trace/index.ts';
+import { codeNamedIn, foreignCode, learnSecretsOf } from '../../load/registry/index.ts';
+import { scenarioOfTrace } from '../../pipeline/index.ts';
+import { filesNamedIn, isWritten, PROGRAMS } from '../../scenario/index.ts';
+import {
+  foreignFile,
+  omittedText,
+  readPaged,
+  type Trace,
+  type TraceEnds,
+} from '../../trace/index.ts';
 import { packageVersion } from '../../support/package/index.ts';
 import { printable } from '../../support/values/index.ts';
 import { peek, readBytes, UsageError, type Session, type TrustOptions } from '../terminal/index.ts';
@@ -44,21 +51,21 @@ export function readTraceFile(
  * ones.
  */
 export async function authorizeCode(
-  { header }: Pick<Trace, 'header'>,
+  trace: TraceEnds,
   { allowOutside }: TrustOptions,
   { io }: Session,
 ): Promise<void> {
-  const files = await codeNamedIn(header.scenario.text, header.scenario.file);
+  const { text, file } = await scenarioOfTrace(trace);
+  const files = await codeNamedIn(text, file);
   const list = (paths: string[]) => printable(paths.map((path) => relative('.', path)).join(', '));
-  const outside =
-    allowOutside === true ? [] : await foreignCode(header.scenario.text, header.scenario.file);
+  const outside = allowOutside === true ? [] : await foreignCode(text, file);
   if (outside.length > 0) {
     throw new UsageError(
       `the trace names code outside this project: ${printable(outside.join(', '))}\n` +
         'That code would run with your permissions. If you trust it, add --allow-outside.',
     );
   }
-  const missing = missingTestFiles(header.scenario);
+  const missing = missingTestFiles(trace.header.scenario);
   if (missing.length > 0) {
     throw new UsageError(
       `the trace needs files that are missing here: ${list(missing)}\nRun the command in the ` +
@@ -67,6 +74,13 @@ export async function authorizeCode(
     );
   }
   if (files.length > 0) io.note(`loading ${list(files)}\n`);
+}
+
+/** A trace of an older release holds its secrets. True if the output must mask them. */
+export async function learnOlderSecrets({ header }: TraceEnds): Promise<boolean> {
+  if (header.protocol !== PROGRAMS || header.engine === packageVersion()) return false;
+  await learnSecretsOf(header.scenario.text, header.scenario.file);
+  return true;
 }
 
 /** For a trace that `simulate` saved: the files that it names and that do not exist. */

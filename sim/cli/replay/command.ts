@@ -2,7 +2,7 @@
 import { WARNING_GROUP, type Violation } from '../../engine/index.ts';
 import { printable, rareNeeds, rareText } from '../../report/index.ts';
 import { missingRules } from '../../evidence/index.ts';
-import { moduleNamedIn, type Prepared } from '../../scenario/index.ts';
+import { moduleNamedIn, PROGRAMS, type Prepared } from '../../scenario/index.ts';
 import { momentOf, seedText, snapshotEvery, whenText } from '../../trace/index.ts';
 import type { Divergence, Moment, Trace } from '../../trace/index.ts';
 import { ExitCode, UsageError, type Session } from '../terminal/index.ts';
@@ -13,6 +13,7 @@ import type { ReplayFlags } from './flags.ts';
 import { count } from '../../report/story/index.ts';
 import { openTrace } from '../../pipeline/index.ts';
 import { authorizeCode, nearestTraces, readTraceFile } from '../input/index.ts';
+import { referencesIn, secretOf } from '../../support/io/index.ts';
 import { packageVersion } from '../../support/package/index.ts';
 import { otherHost, type OtherHost } from './host.ts';
 import { nodeBuildsText, otherNodeBuild } from './node-builds.ts';
@@ -33,7 +34,8 @@ export async function replayCommand(
     const problem = flags.seed === undefined ? 'name a trace to replay' : NO_SEED;
     throw new UsageError(`${problem}${nearestTraces(words, `${session.call} ${command}`)}`);
   }
-  const { trace, isWhole } = readTraceFile(path, session, command);
+  const file = readTraceFile(path, session, command);
+  const { trace, isWhole } = file;
   const { header } = trace;
   if (isOfOtherRelease(trace)) {
     const recorded = printable(header.engine);
@@ -52,6 +54,8 @@ export async function replayCommand(
     if (flags.lenient === true) return await lenient(path, trace, subject, flags, session);
     noteStoredScenario(path, trace, [], session);
     const replayed = await watched(path, trace, prepared, flags, session, inspection?.observers);
+    if (replayed.report.divergence !== null && header.protocol === PROGRAMS)
+      noteLackingSecrets(file.bytes, header.scenario.text, session);
     return strict(path, trace, isWhole, prepared, flags, session, {
       ...replayed,
       other,
@@ -63,6 +67,19 @@ export async function replayCommand(
   } finally {
     inspection?.end();
   }
+}
+
+/** Secrets are used early, so the beginning of a long trace is enough. */
+const SEARCHED_BYTES = 20_000_000;
+
+function noteLackingSecrets(bytes: Uint8Array, scenario: string, { io }: Session): void {
+  const sources = referencesIn(Buffer.from(bytes.subarray(0, SEARCHED_BYTES)).toString('latin1'));
+  const lacking = new Set(sources.filter((one) => !secretOf(one)).map(({ name }) => name));
+  // Without these, the run would not have started.
+  for (const { name } of referencesIn(scenario)) lacking.delete(name);
+  if (lacking.size === 0) return;
+  const names = printable([...lacking].join(', '));
+  io.note(`the recorded run had these secrets, which this one has not read: ${names}\n`);
 }
 
 function notReplayed(

@@ -6,6 +6,7 @@ import { LogWriter, Meter, Metrics, type RunFigures } from '../../trace/metrics/
 import {
   addLogToError,
   confirmedNeeds,
+  hidingSecrets,
   keepTrace,
   spare,
   stampOf,
@@ -235,6 +236,6 @@ async function drain(
 
 function sinkOf({ trace, place }: Plan, files: RunFiles, memory: Uint8Array[] | null): Sink | null {
   const write: Sink = (part) => files.write('trace', (output) => writeBytes(output, part));
-  if (trace !== null) return addingSavedBy(write, stampOf(place));
+  if (trace !== null) return addingSavedBy(hidingSecrets(write), stampOf(place));
   return memory === null ? null : (part) => void memory.push(part);
 }

@@ -2,7 +2,7 @@
  * `schism trace info`, `diff` and `export`. For a damaged trace, they use the intact part and exit
  * with 2.
  */
-import { inPieces } from '../../support/io/index.ts';
+import { inPieces, maskSecrets, referencesIn } from '../../support/io/index.ts';
 import { diffText, diffTraces, PAGES_KEPT, traceInfo } from '../../trace/index.ts';
 import { messagePackParts, traceShiviz, type Trace } from '../../trace/index.ts';
 import { jsonLines, textLines, traceMermaid } from '../../trace/index.ts';
@@ -10,17 +10,23 @@ import { ExitCode, UsageError, writeWhole, type Session } from '../terminal/inde
 import type { ExportFlags } from './flags.ts';
 import { refuseLargeFrames } from './large-frames.ts';
 import { traceVitest } from './test-text.ts';
-import { authorizeCode, readTraceFile } from '../input/index.ts';
+import { authorizeCode, learnOlderSecrets, readTraceFile } from '../input/index.ts';
 
-export function infoCommand(path: string, session: Session): ExitCode {
+export async function infoCommand(path: string, session: Session): Promise<ExitCode> {
   const { trace, isWhole } = readTraceFile(path, session);
+  await learnOlderSecrets(trace);
   session.io.print(traceInfo(trace));
   return isWhole ? ExitCode.ok : ExitCode.usage;
 }
 
-export function diffCommand(left: string, right: string, session: Session): ExitCode {
+export async function diffCommand(
+  left: string,
+  right: string,
+  session: Session,
+): Promise<ExitCode> {
   const a = readTraceFile(left, session);
   const b = readTraceFile(right, session);
+  for (const { trace } of [a, b]) await learnOlderSecrets(trace);
   session.io.print(diffText(a.trace, b.trace));
   if (!a.isWhole || !b.isWhole) return ExitCode.usage;
   return diffTraces(a.trace, b.trace).index === null ? ExitCode.ok : ExitCode.violated;
@@ -77,11 +83,24 @@ export async function exportCommand(
       session.io.note(`${path}: ${NO_TEST}\n`);
       return ExitCode.inconclusive;
     }
-    const pieces = format === 'vitest' ? [test] : textWriters[format](trace);
+    const variables = new Set(referencesIn(test).map(({ name }) => name));
+    if (variables.size > 0) {
+      const names = [...variables].join(', ');
+      session.io.note(`the test has no secrets: set ${names} in the environment or in .env\n`);
+    }
+    const pieces = format === 'vitest' ? [test] : await textOf(trace, textWriters[format]);
     if (out === undefined) await printAll(pieces, format === 'vitest', session);
     else writeWhole(out, FILE_FORMATS[format], pieces, [path]);
   }
   return isWhole ? ExitCode.ok : ExitCode.usage;
+}
+
+async function textOf(trace: Trace, write: Writer): Promise<Iterable<string>> {
+  return (await learnOlderSecrets(trace)) ? masked(write(trace)) : write(trace);
+}
+
+function* masked(pieces: Iterable<string>): Generator<string> {
+  for (const piece of pieces) yield maskSecrets(piece);
 }
 
 /** Waits after each piece, because Node would keep all that a slow reader has not taken. */

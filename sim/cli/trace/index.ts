@@ -20,7 +20,7 @@ export function registerTrace(program: Command, io: Io): void {
     .argument('<trace>', 'a trace file (.msgpack)')
     .action(async (path: string, _flags: object, command: Command) => {
       const { infoCommand } = await import('./command.ts');
-      io.exit(infoCommand(path, sessionOf(io, command.optsWithGlobals<GlobalOptions>())));
+      io.exit(await infoCommand(path, sessionOf(io, command.optsWithGlobals<GlobalOptions>())));
     });
   trace
     .command('diff')
@@ -29,7 +29,9 @@ export function registerTrace(program: Command, io: Io): void {
     .argument('<right>', 'the trace to compare it with')
     .action(async (left: string, right: string, _flags: object, command: Command) => {
       const { diffCommand } = await import('./command.ts');
-      io.exit(diffCommand(left, right, sessionOf(io, command.optsWithGlobals<GlobalOptions>())));
+      io.exit(
+        await diffCommand(left, right, sessionOf(io, command.optsWithGlobals<GlobalOptions>())),
+      );
     });
   trace
     .command('export')

@@ -2,15 +2,16 @@
 import { dirname } from 'node:path';
 import { isCore } from '../../compiled/index.ts';
 import { isClassFile } from '../../load/registry/index.ts';
+import { replacedInDraft, withoutSecrets } from '../../load/registry/index.ts';
 import { draftOf } from '../../load/run/index.ts';
-import { moduleNamedIn, setting, stateMachineIn } from '../../scenario/index.ts';
-import { knownSecrets, maskSecrets, secretReferrer, writtenPath } from '../../support/io/index.ts';
+import { Draft, moduleNamedIn, setting, stateMachineIn } from '../../scenario/index.ts';
+import { maskSecrets, secretReferrer, writtenPath } from '../../support/io/index.ts';
 import { TIMEOUT } from '../../support/test-runner/index.ts';
 import { printable } from '../../support/values/index.ts';
 import type { Trace } from '../../trace/index.ts';
 import { UsageError } from '../terminal/index.ts';
 import { knownIn, openTrace, publicNames, recheck } from '../../pipeline/index.ts';
-import { replacedInChanges, replacedInDraft } from '../../pipeline/index.ts';
+import { replacedInChanges } from '../../pipeline/index.ts';
 
 /**
  * The test embeds the scenario. `out` is its path, or null for standard output. Returns null if the
@@ -23,11 +24,12 @@ export async function traceVitest(trace: Trace, out: string | null): Promise<str
   const answer = await recheck(known, undefined, { goesPastOthers: true });
   if (answer.failure === null) return null;
   const { subject, isLost: _, search, ...rest } = known;
-  const refer = secretReferrer(publicNames(subject, known.invariant), isFromEnvironment);
+  const refer = secretReferrer(publicNames(subject, known.invariant));
   const changes = replacedInChanges(search?.changes ?? {}, refer);
   const past = { ...rest, search: search && { ...search, changes } };
   const { violation } = answer.failure;
-  const { text } = replacedInDraft(draftOf(subject), refer).with(setting({ expect: 'holds' }));
+  const stated = withoutSecrets(draftOf(subject).with(setting({ expect: 'holds' })).text);
+  const { text } = replacedInDraft(Draft.of(stated), refer);
   const named = moduleNamedIn(text) ?? stateMachineIn(text);
   const module = named !== null && (isCore(named) || isClassFile(named)) ? null : named;
   const given = ['scenario', 'failure', ...(module === null ? [] : ['protocol'])];
@@ -54,11 +56,6 @@ export async function traceVitest(trace: Trace, out: string | null): Promise<str
     `}, ${TIMEOUT});`,
     '',
   ].join('\n');
-}
-
-/** A credential that only the scenario states must stay, because the test could not look it up. */
-function isFromEnvironment(variable: string, secret: string): boolean {
-  return knownSecrets().values.includes(secret) || process.env[variable]?.includes(secret) === true;
 }
 
 /**

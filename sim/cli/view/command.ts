@@ -1,6 +1,6 @@
 /** `schism view`: serves the viewer, or writes it as an HTML file. */
 import { resolve } from 'node:path';
-import { isForeignFile, commandFilesIn } from '../../load/registry/index.ts';
+import { isForeignFile, learnSecretsOf } from '../../load/registry/index.ts';
 import { printable } from '../../support/values/index.ts';
 import { moduleNamedIn, stateMachineIn } from '../../scenario/index.ts';
 import { embedded, openStore, pageOf } from '../../report/viewer/index.ts';
@@ -46,9 +46,9 @@ export async function viewCommand(
     flags,
     session,
   );
-  // The env files are read even if no code may run, so that the page masks their values.
+  // The env files are read even if no code may run, because a trace up to 0.14.0 has their values.
   for (const { store } of files) {
-    await commandFilesIn(store.header.scenario.text, store.header.scenario.file);
+    await learnSecretsOf(store.header.scenario.text, store.header.scenario.file);
   }
   const source = { replay: replayCommand(paths, session), ...own };
   const story = await storyOf(paths, flags, session, files[0]?.store.bytes);

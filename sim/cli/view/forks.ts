@@ -6,7 +6,8 @@ import { randomUUID } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { buffer } from 'node:stream/consumers';
 import { packageVersion } from '../../support/package/index.ts';
-import { catalogue, catalogueFor } from '../../load/registry/index.ts';
+import { catalogue, catalogueFor, withKnownSecrets } from '../../load/registry/index.ts';
+import { traceWithoutSecrets } from '../../pipeline/index.ts';
 import { PROGRAMS } from '../../scenario/index.ts';
 import { traceDecoder, traceEncoder, type TraceHeader } from '../../trace/index.ts';
 import {
@@ -35,7 +36,7 @@ export async function forksOf(
   if (programs.length === 0) return null;
   const silent = { ...session, io: { ...session.io, note() {} } };
   try {
-    for (const header of programs) await authorizeCode({ header }, flags, silent);
+    for (const header of programs) await authorizeCode({ header, footer: null }, flags, silent);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     session.io.note(`the page cannot fork this run: ${error.message}\n`);
@@ -66,8 +67,11 @@ export async function forksOf(
       return one?.scenario.text === asked.header.scenario.text && one.seed === asked.header.seed;
     });
     if (header === undefined) throw new Error('this run is not one that schism view serves');
-    await authorizeCode({ header }, flags, session);
-    const known = await catalogueFor(header.scenario.text, header.scenario.file, catalogue);
-    return answer({ ...asked, type: 'fork', header }, packageVersion(), known);
+    await authorizeCode({ header, footer: null }, flags, session);
+    const text = withKnownSecrets(header.scenario.text);
+    const known = await catalogueFor(text, header.scenario.file, catalogue);
+    const whole = { ...header, scenario: { ...header.scenario, text } };
+    const forked = answer({ ...asked, type: 'fork', header: whole }, packageVersion(), known);
+    return 'bytes' in forked ? { ...forked, bytes: traceWithoutSecrets(forked.bytes) } : forked;
   }
 }

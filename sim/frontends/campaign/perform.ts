@@ -20,11 +20,13 @@ import { nodeKindOf } from '../../scenario/index.ts';
 import {
   shrinkWarning,
   shrunkArtifacts,
+  traceWithoutSecrets,
   warningInSearch,
   type Target,
 } from '../../pipeline/index.ts';
 import { causeText, withoutAppendix } from '../../report/index.ts';
 import { mayViolate } from '../../evidence/index.ts';
+import { withoutSecrets } from '../../load/registry/index.ts';
 import { perSubject, type Subject } from '../../load/run/index.ts';
 import type { Failure, Job, JobResult, BatchResult, Shrunk } from './records.ts';
 import { sampled } from './state-sample.ts';
@@ -119,9 +121,9 @@ export function shrunkRecord(shortest: ShrunkFailure, subject: Subject): Shrunk 
     isMinimal: shrunk?.isMinimal ?? false,
     needs: saved.rare,
     kept: kept && {
-      text: kept.text,
+      text: withoutSecrets(kept.text),
       hasSchedule: kept.hasSchedule,
-      trace: Buffer.from(kept.bytes).toString('base64'),
+      trace: Buffer.from(traceWithoutSecrets(kept.bytes)).toString('base64'),
       story:
         maskSecrets(causeText({ ...saved, isExpected: false }, plainStyle())) +
         (saved.told ? OTHER_RUN : ''),

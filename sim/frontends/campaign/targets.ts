@@ -3,7 +3,8 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { boundsText, expectsViolation, searchFor, settingsFor } from '../../pipeline/index.ts';
 import type { Subject } from '../../load/run/index.ts';
-import { nodeKindOf } from '../../scenario/index.ts';
+import { nodeKindOf, type Scenario } from '../../scenario/index.ts';
+import { maskedValue, secretHider } from '../../support/io/index.ts';
 import { scenarioCode } from './code.ts';
 import type { Target } from './records.ts';
 
@@ -49,7 +50,7 @@ export async function targetOf(
     })),
     probes: (search.probes ?? []).map(({ id, title }) => ({ id, title })),
     bounds: boundsText(subject, search),
-    scenario: subject.scenario,
+    scenario: forReports(subject.scenario),
     ...(Object.keys(settings).length > 0 && { settings }),
   };
 }
@@ -63,4 +64,13 @@ export function yamlIn(folder: string): string[] {
     if (entry.isDirectory()) return yamlIn(path);
     return /\.ya?ml$/i.test(path) ? [path] : [];
   });
+}
+
+/** The manifest's copy of a scenario, which never runs. */
+function forReports(scenario: Scenario): Scenario {
+  if (scenario.programs === undefined) return scenario;
+  const { programs, setup, compose, maelstrom, faults } = scenario;
+  const hide = secretHider(Object.keys(programs));
+  const hidden = maskedValue({ programs, setup, compose, maelstrom, faults }, hide);
+  return { ...scenario, ...(hidden as Partial<Scenario>) };
 }

@@ -1,14 +1,7 @@
 /** What a test from `schism trace export` calls. */
-import type { ProtocolModule, Subject } from '../../load/run/index.ts';
-import {
-  answerText,
-  failuresText,
-  recheck,
-  replacedInDraft,
-  save,
-  type PastFailure,
-} from '../../pipeline/index.ts';
-import { Draft } from '../../scenario/index.ts';
+import { withSecrets } from '../../load/registry/index.ts';
+import type { ProtocolModule } from '../../load/run/index.ts';
+import { answerText, failuresText, recheck, save, type PastFailure } from '../../pipeline/index.ts';
 import { maskedValue, plainStyle, reportError, resolveSecrets } from '../../support/io/index.ts';
 import { GeneratedScenario } from './generated.ts';
 import { withTestFrames } from './stack.ts';
@@ -24,12 +17,10 @@ export async function assertFixed(
   past: PastFailure,
   module?: ProtocolModule,
 ): Promise<void> {
-  const open = async (text: string): Promise<Subject> =>
-    module ? subjectFrom(text, module) : (await GeneratedScenario.open(text, past.seed)).subject;
-  // Opening the scenario reads the env files that its references need.
-  const written = await open(scenario);
-  const { text } = replacedInDraft(Draft.of(scenario), resolveSecrets);
-  const subject = text === scenario ? written : await open(text);
+  const text = await withSecrets(scenario, 'scenario.yaml');
+  const subject = module
+    ? subjectFrom(text, module)
+    : (await GeneratedScenario.open(text, past.seed)).subject;
   const known = { ...past, search: maskedValue(past.search, resolveSecrets), subject };
   const answer = await recheck(known);
   const { outcome, failure } = answer;

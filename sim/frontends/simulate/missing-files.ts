@@ -2,7 +2,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, relative, resolve } from 'node:path';
 import { z } from 'zod';
-import { isCommand, isFilePath, nearest, setupCommand } from '../../scenario/index.ts';
+import { CLIENT, isCommand, isFilePath, nearest, setupCommand } from '../../scenario/index.ts';
 import { pathWithArguments } from '../../programs/cluster/index.ts';
 import { standIns } from '../../programs/stand-ins/index.ts';
 
@@ -13,6 +13,7 @@ export function missingFiles(options: unknown, folder: string): string[] {
     // With `start`, it may be a name on the PATH.
     const run = z.object({ run: z.string(), start: z.never().optional() }).safeParse(program)
       .data?.run;
+    if (run === CLIENT && 'client' in (options as object)) return [];
     const why =
       run === undefined ? null : (pathWithArguments(run, folder) ?? whyMissing(run, folder));
     return why === null ? [] : [`programs.${name}.run: ${why}`];

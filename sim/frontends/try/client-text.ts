@@ -28,19 +28,20 @@ export interface Plan {
 }
 
 interface Client {
-  /** What runs. It has a secret only if no file has it. */
+  /** What runs. It takes a secret that no file has from its environment. */
   readonly source: string;
   /** What a test gets: the same, but it reads such a secret from `.env`. */
   readonly shown: string;
-  /** The variables that the user must add to `.env` for that. */
-  readonly variables: readonly string[];
 }
 
 /** `names`: the variables that hold the values of references, by their code. */
 type Write = (text: string, names?: ReadonlyMap<string, string>) => string;
 
-/** `root`: the folder of the project, as the clients see it. */
-export function clientOf(plan: Plan, root: string): Client {
+/**
+ * `root`: the folder of the project, as the clients see it. `variables` gets a name for each secret
+ * that no file has.
+ */
+export function clientOf(plan: Plan, root: string, variables = new Map<string, string>()): Client {
   const split = secretSplitter(root, quote);
   const withUnread = (unread: (text: string) => Piece) =>
     clientText(plan, (text, names) => {
@@ -54,13 +55,15 @@ export function clientOf(plan: Plan, root: string): Client {
       });
       return template(pieces.filter((one) => one !== ''));
     });
-  const variables = new Map<string, string>();
-  const shown = withUnread((secret) => {
+  const nameOf = (secret: string): string => {
     const name = variables.get(secret) ?? `TEST_SECRET_${variables.size + 1}`;
     variables.set(secret, name);
-    return { code: `envSecret(${quote(name)})` };
-  });
-  return { source: withUnread(String), shown, variables: [...variables.values()] };
+    return name;
+  };
+  return {
+    source: withUnread((secret) => ({ code: `process.env.${nameOf(secret)}` })),
+    shown: withUnread((secret) => ({ code: `envSecret(${quote(nameOf(secret))})` })),
+  };
 }
 
 /** With `isCareful`, a value that is missing on the way gives undefined. */

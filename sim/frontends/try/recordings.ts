@@ -1,7 +1,8 @@
 /** Reads the requests of a HAR file or of an `.http` file, and turns them into operations. */
 import { readFileSync } from 'node:fs';
 import { parseDocument } from 'yaml';
-import { decodeText, isFile, rememberSecrets, UsageError } from '../../support/io/index.ts';
+import { decodeText, isFile, UsageError } from '../../support/io/index.ts';
+import { rememberCredentials } from './given-secrets.ts';
 import { sampleOf, type Operation } from './operations.ts';
 import { fieldsOf, listOf } from './schemas.ts';
 import { jsonIn, leavesOf } from './steps.ts';
@@ -68,16 +69,14 @@ function operationsOf(all: readonly Recorded[]): Omit<Recording, 'notes'> {
       .map(([name, value]) => [name.toLowerCase(), value] as const)
       .filter(([name, value]) => /^[\w-]+$/.test(name) && /^[ -~]*$/.test(value))
       .filter(([name, value]) => !OF_BROWSER.test(name) && !value.includes(UNKNOWN));
-    for (const [name, value] of headers.filter(([one]) => CREDENTIAL.test(one))) {
-      credentials[name] = value;
-      rememberSecrets([value.replace(/^\w+ /, '')].filter(({ length }) => length >= 8));
-    }
+    Object.assign(credentials, Object.fromEntries(headers.filter(([one]) => CREDENTIAL.test(one))));
     const kept = headers.filter(
       ([name]) => !CREDENTIAL.test(name) && (body !== undefined || name !== 'content-type'),
     );
     const path = (url.pathname + url.search).replaceAll(UNKNOWN, '1');
     const request = { method, path, headers: Object.fromEntries(kept) };
     const content = method === 'GET' ? undefined : body?.replaceAll(UNKNOWN, '1');
+    rememberCredentials({ ...request, headers: Object.fromEntries(headers), body: content ?? '' });
     const sample = sampleOf(content === undefined ? request : { ...request, body: content });
     const route = url.pathname.replaceAll(/(?<=\/)[^/]+/g, (segment) => {
       const isId = /^(?:\d+|[\da-f-]{24,})$/i.test(segment);

@@ -14,7 +14,7 @@ import {
   rowOf,
   type Reason,
 } from '../../reasons/index.ts';
-import { SERVICE_CHECKS } from '../../scenario/index.ts';
+import { CLIENT, SERVICE_CHECKS } from '../../scenario/index.ts';
 import { ClientSource, SimulationError, seedOfFailure, testPrograms } from '../simulate/index.ts';
 import {
   detectRunner,
@@ -25,6 +25,7 @@ import {
 import type { TestRunner } from '../../support/test-runner/index.ts';
 import { causeOf } from './cause.ts';
 import { clientOf } from './client-text.ts';
+import { placeOfSecret } from './given-secrets.ts';
 import type { Wanted } from './project.ts';
 import type { Reached } from './reached.ts';
 import { dataChecksOf, stagesOf, type Stage } from './stages.ts';
@@ -173,12 +174,12 @@ async function work(
     // The type of the written test's options knows `linux` only in this form.
     ...(machine && { machine: machine === 'linux' ? { linux: true } : machine }),
   };
-  const { source, shown, variables } = clientOf(load, clientRoot(file));
-  if (variables.length > 0)
-    say(
-      '  a client cannot read a secret of these requests from a file: ' +
-        `set ${variables.join(', ')} in .env for the test; the client beside a trace has the value`,
-    );
+  const variables = new Map<string, string>();
+  const { source, shown } = clientOf(load, clientRoot(file), variables);
+  if (variables.size > 0) {
+    const places = [...variables].map(([secret, name]) => `${name} (${placeOfSecret(secret)})`);
+    say(`  the test holds no credentials: set ${places.join(', ')} in .env`);
+  }
   const { stopSignal } = project.apps.find(({ name }) => name === service) ?? {};
   // A run has to outlast the warm-up that follows a restart.
   const restartS = ready === null ? 0 : WARM_UP_S;
@@ -186,7 +187,7 @@ async function work(
   let isUnbroken = false;
   for (const stage of stagesOf(project, load, options.runs)) {
     const { title, faults, runs, flow } = stage;
-    const apart = flow && clientOf({ ...load, flows: [flow] }, clientRoot(file));
+    const apart = flow && clientOf({ ...load, flows: [flow] }, clientRoot(file), variables);
     // A race that needs no fault would end every later search at once.
     const raced = report.findings
       .map(({ invariant }) => invariant)
@@ -205,7 +206,14 @@ async function work(
     const seconds = Math.ceil(((timeMs ?? 0) * runs) / options.runs / 1000);
     const limit = timeMs === null ? { requireAllRuns: true } : { time: `${seconds}s` };
     const flags = { seed: options.seed, signal, strict, maxFailures, out: out && `${out}/` };
-    const given = { ...shared, skip, client, ...changed, ...limit, ...flags };
+    const given = {
+      ...withClientEnv(shared, variables),
+      skip,
+      client,
+      ...changed,
+      ...limit,
+      ...flags,
+    };
     const tested = signal.aborted ? null : await search(stage, given, file, progress, report);
     if (timeMs !== null && tested?.failures.length === 0 && tested.runs < runs && !signal.aborted) {
       const more = `--time ${Math.ceil((2 * seconds * options.runs) / tested.runs)}s`;
@@ -242,6 +250,15 @@ async function work(
   if (outcome !== 'passed' && outcome !== 'failed') return;
   writeNew(file, testText(runner, shared, shown, tests));
   report.test = { file, command: testCommand(runner, file) };
+}
+
+/** Gives the clients the secrets that no file has, so that their saved code needs none. */
+function withClientEnv(options: { programs?: unknown }, variables: ReadonlyMap<string, string>) {
+  if (variables.size === 0) return options;
+  const env = Object.fromEntries([...variables].map(([secret, name]) => [name, secret]));
+  const programs = { ...(options.programs as object) };
+  const name = 'client' in programs ? 'clients' : 'client';
+  return { ...options, programs: { ...programs, [name]: { run: CLIENT, count: 2, env } } };
 }
 
 /** The stage's folder of regressions, relative to the test's file. */

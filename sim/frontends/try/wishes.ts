@@ -2,6 +2,7 @@
 import { isFile, UsageError } from '../../support/io/index.ts';
 import { hint } from '../../scenario/index.ts';
 import { findDocumentFile, readDocument } from './documents.ts';
+import { rememberCredentials, rememberHeaders } from './given-secrets.ts';
 import { sampleOf } from './operations.ts';
 import type { App, Project } from './project.ts';
 import { readRecording } from './recordings.ts';
@@ -48,6 +49,8 @@ export function readWishes({ apps }: Project, wishes: Wishes) {
     if (name === undefined) problems.push("--header: write a name and a value: 'x-api-key: 123'");
     return name === undefined ? [] : [[name.toLowerCase(), value] as const];
   });
+  [...given, ...logins].forEach(rememberCredentials);
+  rememberHeaders(headers);
   const names = apps.map(({ name }) => name);
   const hosts = [...given, ...logins].flatMap(({ host }) =>
     /^(?:localhost|127\.0\.0\.1|)$/.test(host ?? '') ? [] : [host ?? ''],

@@ -15,3 +15,5 @@ export { codeNamedIn, foreignCode, isForeignFile } from './named-code.ts';
 export { outsideProject, rememberChosen } from './named-code.ts';
 export { withStateMachine } from './state-machine/entry.ts';
 export { RAFT_EARLY_WARNINGS } from './own-raft.ts';
+export { learnSecretsOf, replacedInDraft, WITH_TEXT } from './scenario-secrets.ts';
+export { withKnownSecrets, withoutSecrets, withSecrets } from './scenario-secrets.ts';

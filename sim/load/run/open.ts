@@ -5,7 +5,7 @@ import { Draft, nodeKindOf, prepare, PROGRAMS, setting } from '../../scenario/in
 import type { Catalogue } from '../../scenario/index.ts';
 import { completeText, type Completing } from './complete.ts';
 import { openRepeatable } from './repeatable.ts';
-import { catalogueFor, movedDraft, withServices } from '../registry/index.ts';
+import { catalogueFor, movedDraft, withSecrets, withServices } from '../registry/index.ts';
 import { readSubject, withDraft, withFields } from './subject.ts';
 import type { Opened, Subject } from './subject.ts';
 
@@ -14,11 +14,12 @@ import type { Opened, Subject } from './subject.ts';
  * are relative to it. A server that would miss most faults gets a `ready` in the scenario's text.
  */
 export async function openScenario(
-  text: string,
+  stored: string,
   file: string,
   known: Catalogue,
   purpose: Pick<Completing, 'isForRun'> = {},
 ): Promise<Opened> {
+  const text = await withSecrets(stored, file);
   const opened = await openText(text, file, known, (written, options) =>
     completeText(written, { ...options, ...purpose }),
   );

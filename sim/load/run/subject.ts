@@ -1,4 +1,5 @@
 /** A validated scenario that can be prepared for any number of runs. */
+import { withKnownSecrets } from '../registry/index.ts';
 import { isAbsolute, resolve } from 'node:path';
 import { isCore } from '../../compiled/index.ts';
 import { catalogue, entryOf, withEntry, withStateMachine } from '../registry/index.ts';
@@ -80,7 +81,8 @@ const unusable = (problems: readonly Problem[]): Error =>
 
 /** Like `subject`, for a scenario with its own catalogue. */
 export function subjectOf(given: Draft | string, file: string, known: Catalogue): Subject {
-  const read = readSubject(typeof given === 'string' ? Draft.of(given) : given, file, known);
+  const draft = typeof given === 'string' ? Draft.of(withKnownSecrets(given)) : given;
+  const read = readSubject(draft, file, known);
   if (!read.ok) throw unusable(read.problems);
   return read.open;
 }

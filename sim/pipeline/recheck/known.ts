@@ -4,8 +4,8 @@ import { aliasKeysOf, isEventual, failureKey, legacyKindOf } from '../../engine/
 import { rowOf, writeFault, type Fault, type WrittenStep } from '../../faults/index.ts';
 import { tryChanged, type Subject } from '../../load/run/index.ts';
 import { removing, setting } from '../../scenario/index.ts';
-import { hideSecrets, matchesHidden } from '../../support/io/index.ts';
-import { formatDuration } from '../../support/values/index.ts';
+import { hideSecrets } from '../../support/io/index.ts';
+import { formatDuration, matchesHidden } from '../../support/values/index.ts';
 import { isAsPlayed, stepOf, type Trace, type TraceEvent } from '../../trace/index.ts';
 import { violationOf, withTimelineApart } from '../shrink/from-trace.ts';
 import { withTimeline } from '../save/as-scenario.ts';

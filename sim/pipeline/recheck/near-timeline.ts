@@ -4,7 +4,7 @@ import { permits, type TimedFault } from '../../faults/index.ts';
 import { draftOf, perSubject, tryChanged, type Subject } from '../../load/run/index.ts';
 import { searchedModelOf } from '../../scenario/index.ts';
 import { Rng, type RunTimeline } from '../../search/index.ts';
-import { matchesHidden } from '../../support/io/index.ts';
+import { matchesHidden } from '../../support/values/index.ts';
 import type { Failure } from '../failure.ts';
 import { withTimelineApart } from '../shrink/from-trace.ts';
 import type { Work } from '../shrink/play.ts';

@@ -19,7 +19,7 @@ import {
 } from '../../support/io/index.ts';
 import { isSameFile, maskedValue, RunError, withFolderLock } from '../../support/io/index.ts';
 import { packageVersion } from '../../support/package/index.ts';
-import { movedText } from '../../load/registry/index.ts';
+import { movedText, withoutSecrets } from '../../load/registry/index.ts';
 import {
   acceptTextOf,
   markWrongStep,
@@ -133,7 +133,8 @@ function writeBeside(
   const file = `${trace.replace(/\.msgpack$/, '')}.yaml`;
   const tell = (line: string): void => style.io.note(line);
   const isSaved =
-    hasSchedule && tryToWrite(file, 'scenario', movedText(text, '.', dirname(file)), tell);
+    hasSchedule &&
+    tryToWrite(file, 'scenario', movedText(withoutSecrets(text), '.', dirname(file)), tell);
   const scenario = isSaved ? file : null;
   const story = storyData && withoutAppendix(storyData);
   const page = hasPage ? writeHtmlReport(trace, story, style) : null;

@@ -13,6 +13,7 @@ import { hasViolation, runIdOf, withSavedBy } from '../../trace/index.ts';
 import type { SavedBy, TraceEnds } from '../../trace/index.ts';
 import { ownBeside, savedTrace } from './edits.ts';
 import { folderOf, isOwn, namedFile, stampOf, stemOf, type Place } from './place.ts';
+import { headerWithoutSecrets, traceWithoutSecrets } from './trace-secrets.ts';
 
 function inFolderOf<Result>(place: Place, work: () => Result): Result {
   if (namedFile(place) === null) markDisposable(folderOf(place));
@@ -41,7 +42,7 @@ export function saveTrace<Result>(
 export function replaceTrace(path: string, bytes: Uint8Array, input?: string): void {
   const output = openOutput(path, 'trace');
   try {
-    writeBytes(output, bytes);
+    writeBytes(output, traceWithoutSecrets(bytes));
     removeOldFiles(output, input);
   } catch (error) {
     discard(output);
@@ -79,9 +80,8 @@ export function addToTrace<Result>(
   run: TraceEnds,
   write: () => Result,
 ): Result | null {
-  return withFolderLock(dirname(path), () =>
-    runIdOf(savedTrace(path)) === runIdOf(run) ? write() : null,
-  );
+  const id = runIdOf({ header: headerWithoutSecrets(run.header), footer: run.footer });
+  return withFolderLock(dirname(path), () => (runIdOf(savedTrace(path)) === id ? write() : null));
 }
 
 /**

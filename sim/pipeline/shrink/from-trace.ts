@@ -1,9 +1,10 @@
 /** The violating run of a trace, ready to be shrunk. */
-import type { Violation } from '../../engine/index.ts';
+import { aside, type Violation } from '../../engine/index.ts';
 import type { TimedFault } from '../../faults/index.ts';
 import { changed, type Subject } from '../../load/run/index.ts';
 import { drawnTimeline, faultOf, nodeKindOf, removing } from '../../scenario/index.ts';
-import { stepsOf, type Trace } from '../../trace/index.ts';
+import { hasHidden, matchesHidden } from '../../support/values/index.ts';
+import { followPrepared, stepsOf, type Trace } from '../../trace/index.ts';
 import { openTrace } from '../open-trace.ts';
 import { withUsualRun } from '../ending/usual-run.ts';
 import type { Failure } from '../failure.ts';
@@ -12,14 +13,26 @@ import { withoutDrawnFaults } from '../find/fault-model.ts';
 /** Returns the violating run of a trace, or null if the trace has no violation. */
 export async function failureIn(trace: Trace): Promise<Failure | null> {
   const { header, events } = trace;
-  const violation = violationOf(trace);
-  if (violation === null) return null;
+  const stored = violationOf(trace);
+  if (stored === null) return null;
   const subject = await openTrace(trace);
+  const violation = unmasked(stored, trace, subject);
   const atEnd = events.at(-1)?.violation === undefined;
   const { seed, asPlayed } = header;
   const usual = withUsualRun(subject);
   const shrunkBy = asPlayed === true ? { subject: usual } : withTimelineApart(usual, seed);
   return { seed, steps: stepsOf(trace), violation, atEnd, ...shrunkBy };
+}
+
+/** Other runs are compared with it, and they have their secrets. */
+function unmasked(stored: Violation, trace: Trace, subject: Subject): Violation {
+  if (!hasHidden(JSON.stringify([stored.key, stored.witness, stored.message]))) return stored;
+  const prepared = subject.prepare(trace.header.seed);
+  const violation = aside(() => followPrepared(trace, prepared).world.violation);
+  const isSame =
+    violation?.invariant === stored.invariant &&
+    matchesHidden(stored.key ?? '', violation.key ?? '');
+  return isSame ? violation : stored;
 }
 
 export function violationOf({ events, footer }: Trace): Violation | null {

@@ -51,3 +51,4 @@ export type { KeyedRule } from './checks/observed-states.ts';
 export type { KeyedMessage, RuleResult } from '../../rules/index.ts';
 export { pathWithArguments } from './path-with-arguments.ts';
 export { hasHadFault } from './servers/running.ts';
+export { rememberSecretsOf } from './secrets.ts';

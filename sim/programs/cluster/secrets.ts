@@ -2,24 +2,36 @@
 import { dirname, join, resolve } from 'node:path';
 import { isFilePath, type ProgramsConfig } from '../../scenario/index.ts';
 import { isFile, rememberSecrets, secretsAmong } from '../../support/io/index.ts';
-import { rememberSecretsInTest } from '../../support/io/index.ts';
+import { isSecretName, passwordsIn, rememberSecretsInTest } from '../../support/io/index.ts';
 import { projectOf } from '../linux/index.ts';
 import { secretsInText } from './secrets-in-text.ts';
 
 /** Most of `env` is settings that a story must show, so a secret needs such a name and a length. */
-const SECRET_NAME = /(?:pass(?:word|wd|phrase)?|_pwd|secret|token|key|key_base|credentials?)$/i;
 const SHORTEST = 8;
-/** As a flag, `--key` mostly names an item of a store. */
-const SECRET_FLAG = /^(-[\w.-]*(?:pass(?:word|wd|phrase)?|secret|token))(?:=(.*))?$/is;
+/** A setting such as `TLS_KEY` often names the file that has the secret. */
+const PATH = /^(?:\.{1,2}\/|\/(?:app|data|run|tmp|etc|var)\/)/;
 /** No variable can have this name, so no saved failure refers to it. */
 const OF_START = 'start: secret';
 
 /** The names and values in `--password=value` and `--password value`. */
 function secretFlags(args: readonly string[]): [name: string, value: string][] {
   return args.flatMap((argument, i) => {
-    const [, name, value = args[i + 1] ?? ''] = SECRET_FLAG.exec(argument) ?? [];
-    return name === undefined || value.startsWith('-') ? [] : [[name, value]];
+    const [, name = '', value = args[i + 1] ?? ''] = /^(-[\w.-]+)(?:=(.*))?$/s.exec(argument) ?? [];
+    // As a flag, `--key` mostly names an item of a store.
+    const isSecret = isSecretName(name) && !/^-+key$/.test(name) && !value.startsWith('-');
+    return isSecret ? [[name, value]] : [];
   });
+}
+
+const isText = (pair: readonly unknown[]): pair is [string, string] => typeof pair[1] === 'string';
+
+/** `TOKEN=value node app.js --password value`, without the values that a shell would substitute. */
+function variablesOfCommand(run: string): [name: string, value: string][] {
+  const words = (run.match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? []).map((word) =>
+    word.replaceAll(/["']/g, ''),
+  );
+  const assigned = words.map((word) => /^(\w+)=(.*)/s.exec(word)?.slice(1) ?? []).filter(isText);
+  return [...assigned, ...secretFlags(words)].filter(([, value]) => !value.includes('$'));
 }
 
 export function secretsOfStart({ start }: ProgramsConfig[string]): string[] {
@@ -34,14 +46,29 @@ export function secretsOfStart({ start }: ProgramsConfig[string]): string[] {
 
 export async function rememberSecretsOf(programs: ProgramsConfig, folder: string): Promise<void> {
   const [hosts, configs] = [Object.keys(programs), Object.values(programs)];
-  const given = configs.flatMap(({ env, args, start }) => [
-    ...Object.entries(start?.env ?? {}),
-    ...Object.entries(env),
+  const given = configs.flatMap(({ run, env, vary = {}, args, options, start }) => [
+    ...Object.entries({ ...options, ...start?.env, ...env }).filter(isText),
+    ...Object.entries(vary).flatMap(([name, all]) =>
+      [all]
+        .flat()
+        .map((one) => [name, one])
+        .filter(isText),
+    ),
+    ...variablesOfCommand(run),
     ...secretFlags([...(start?.args ?? []), ...args]),
   ]);
-  const named = given.filter(([name, { length }]) => SECRET_NAME.test(name) && length >= SHORTEST);
+  const named = given.filter(
+    ([name, value]) => isSecretName(name) && value.length >= SHORTEST && !PATH.test(value),
+  );
   const ofStart = configs.flatMap(secretsOfStart).map((value) => [OF_START, value] as const);
   rememberSecretsInTest(secretsAmong([...named, ...ofStart], hosts));
+  const texts = configs
+    .flatMap(({ run, args }) => [run, ...args])
+    .map((text) => [OF_START, text] as const);
+  for (const variable of [...given, ...texts]) {
+    const passwords = passwordsIn(variable[1]).filter(({ length }) => length >= SHORTEST);
+    if (passwords.length > 0) rememberSecretsInTest(secretsAmong([variable], hosts, passwords));
+  }
   const files = configs
     .flatMap(({ run, next }) => (isFilePath(run) ? [run, ...next] : next))
     .map((file) => dirname(resolve(folder, file)))

@@ -3,6 +3,7 @@
  * they need time, randomness or the network, they look up the current program here.
  */
 import type { Context } from 'node:vm';
+import { learnEnvFile } from '../../support/io/index.ts';
 import type { Module, Running, Source } from './inside/running.ts';
 import type { TakeStep } from './bridge.ts';
 
@@ -116,3 +117,6 @@ export function asHost<Result>(work: () => Result): Result {
     runtime.current = current;
   }
 }
+
+/** Call it for each file of the host that a program reads. */
+export const noteRead = (path: string): void => asHost(() => learnEnvFile(path));

@@ -16,8 +16,11 @@ export class NativeError extends Error {}
 export const shortHash = (value: unknown): string =>
   createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 16);
 
+export const personalCache = (): string =>
+  process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache');
+
 function cacheFolder(): string {
-  const personal = process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache');
+  const personal = personalCache();
   for (const parent of [inPackage('node_modules/.cache'), personal]) {
     const folder = join(parent, 'schism-servers');
     try {

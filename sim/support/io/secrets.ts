@@ -2,7 +2,12 @@
 import escapeRegExp from 'escape-string-regexp';
 
 const MASK = '***';
-const SENSITIVE = /pass|pwd|secret|token|key|salt|credential|private|auth|dsn/i;
+/** For a name in snake case. The word may stand anywhere, unless the rest says what else it is. */
+const SECRET_NAME = new RegExp(
+  '(?:pass(?:word|wd|phrase)?|.pwd|secret|token|salt|credential|private|auth(?:orization)?|dsn|' +
+    '(?<!(?:idempotency|partition|routing|sort|cache)_)key|cookie$|session(?:_?id)?$)s?(?![a-z])' +
+    '(?!.*_(?:file|path|dir|host|port|name|prefix|mode|method|type|header|ttl|timeout)$)',
+);
 /** Masking these would hide nothing, and make a report unreadable. */
 const ORDINARY = `true false null none localhost development production test postgres postgresql
   redis password root admin user`.split(/\s+/);
@@ -25,13 +30,25 @@ const files = new Set<string>();
 /** A text may be cut anywhere, so this much of the beginning of a secret is masked too. */
 const BEGINNING = 12;
 
-const sources = new Map<string, { readonly name: string; readonly part: string }>();
+/** A variable, and the key in `partsOf` of its value. */
+export interface SecretSource {
+  readonly name: string;
+  readonly part: string;
+}
+
+const sources = new Map<string, SecretSource>();
+/** The names of programs, which stay readable. */
+const hosts = new Set(['127.0.0.1']);
+
+/** Whether a variable, a flag, a header or a field with this name holds a secret. */
+export function isSecretName(name: string): boolean {
+  return SECRET_NAME.test(name.replaceAll(/(?<=[a-z])(?=[A-Z])|\W/g, '_').toLowerCase());
+}
 
 /** What `secretsAmong` has seen, so that a stored file can refer to a variable. */
 export const secretVariables = {
   /** The latest value of each variable. */
   values: new Map<string, string>(),
-  /** For each secret: its variable, and its key in `partsOf`. */
   sources,
   /** Also those that no variable has. */
   all: (): string[] => [...known, ...inTests],
@@ -47,19 +64,24 @@ export function partsOf(value: string): Map<string, string> {
   ]);
 }
 
-/** The values that are masked. `hosts` are the names of the programs, which stay readable. */
+/**
+ * The values that are masked. `programs` are names, which stay readable. With `only`, the rest of
+ * each value is public.
+ */
 export function secretsAmong(
   variables: Iterable<readonly [name: string, value: string]>,
-  hosts: readonly string[] = [],
+  programs: readonly string[] = [],
+  only?: readonly string[],
 ): string[] {
+  for (const name of programs) hosts.add(name);
   const isPublic = (value: string) =>
-    [...ORDINARY, ...hosts, '127.0.0.1'].includes(value.replaceAll(/^\w+:\/\/|(?::\d+)?\/?$/g, ''));
+    [...ORDINARY, ...hosts].includes(value.replaceAll(/^\w+:\/\/|(?::\d+)?\/?$/g, ''));
   const secrets = [...variables].flatMap(([name, value]) => {
     if (name === 'COMPOSE_FILE' || value.includes('${secret:')) return [];
     const isAmount = /^\d+[a-z]{0,2}$/.test(value) && !/(?:pass\w*|secret|key)$/i.test(name);
-    const least = SENSITIVE.test(name) && !isAmount ? 4 : 8;
+    const least = isSecretName(name) && !isAmount ? 4 : 8;
     const lines = value.split('\n').filter((line) => line.length >= least);
-    const own = [...lines, ...passwordsIn(value)].filter((one) => !isPublic(one));
+    const own = (only ?? [...lines, ...passwordsIn(value)]).filter((one) => !isPublic(one));
     rememberVariable(name, value, own);
     return own;
   });

@@ -35,3 +35,4 @@ export { foldNames } from './names.ts';
 export { newerRelease } from './release.ts';
 export { FILE_PATH, MODULE_PATH } from './paths.ts';
 export { withoutTags } from './tags.ts';
+export { hasHidden, isSameButHidden, matchesHidden } from './hidden.ts';

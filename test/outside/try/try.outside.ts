@@ -87,7 +87,7 @@ test('no secret is printed or written', async () => {
   unlinkSync('node_modules');
   const { out, err } = await tried(`POST /a?token=${PASSWORD} {"token":"${PASSWORD}"}`, '/b');
   expect(out).toContain('✗ app exits even without faults: uncaught Error: bad *** (app.js:2)');
-  const files = readdirSync('out').filter((name) => !name.endsWith('.msgpack'));
+  const files = readdirSync('out');
   const paths = ['app.sim.test.mjs', ...files.map((name) => join('out', name))];
   for (const text of [out, err, ...paths.map((path) => readFileSync(path, 'utf8'))]) {
     expect(text).not.toMatch(/hunter2|cache\.example/);

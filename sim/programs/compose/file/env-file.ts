@@ -3,8 +3,7 @@
  * decide about substitution, cuts values at any `#`, and skips a bad line in silence.
  */
 import { basename, dirname, join, resolve } from 'node:path';
-import { parseEnv } from 'node:util';
-import { isFile, rememberSecretFile } from '../../../support/io/index.ts';
+import { isFile, parseDotenv, rememberSecretFile } from '../../../support/io/index.ts';
 import { own, readText, shown, type Env, type Findings } from '../findings.ts';
 import { substitute } from './substitute.ts';
 
@@ -90,8 +89,7 @@ export function readDotenv(path: string): Env {
   const text = readText(path);
   if (text === null) return {};
   rememberSecretFile(resolve(path));
-  // Node 20 takes a line of spaces, or an indented comment, for a part of the next name.
-  return parseEnv(text.replaceAll(/^[ \t]+(?=#|$)/gm, '')) as Env;
+  return parseDotenv(text);
 }
 
 /** Projects commit an example and leave the real file out. */

@@ -1,7 +1,7 @@
 /** The files of a program's project, which appear under /app. No other host files can be read. */
 import fs from 'node:fs';
 import { contentOf, type Content } from '../../../machine/disk/content.ts';
-import { running } from '../../runtime.ts';
+import { noteRead, running } from '../../runtime.ts';
 
 const ROOT = '/app/';
 
@@ -47,6 +47,7 @@ export function packagedContent(path: string): Content {
   if (!modules.has(key)) {
     const found = find(path);
     const bytes = found?.stats.isFile() === true ? fs.readFileSync(found.place) : Buffer.alloc(0);
+    if (found !== null) noteRead(found.place);
     modules.set(key, contentOf(bytes));
   }
   return modules.get(key) as Content;

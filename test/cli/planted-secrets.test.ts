@@ -1,0 +1,171 @@
+/** Plants a secret at every way in, and searches every file and output of every command for it. */
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { expect } from 'vitest';
+import { slow } from '../helpers/slow.ts';
+import { main, temporaryFolder } from './harness.ts';
+
+const parent = temporaryFolder();
+
+/** Each half of a secret has the mark, so that a cut one is found too. */
+const MARK = 'Zq7X';
+const secret = (way: string): string => `${MARK}-${way}-${MARK}`;
+
+const APP = `const { readFileSync } = require('node:fs');
+const { parseEnv } = require('node:util');
+const { observe } = require('schism/observe');
+const files = ['.env', '.env.local', 'config/app.env'];
+const read = files.flatMap((file) => Object.values(parseEnv(readFileSync(file, 'utf8'))));
+const { SECRET_KEY_ID, DB_PASS_PROD, SENTRY_DSN, DATABASE_URL } = process.env;
+const all = [...read, SECRET_KEY_ID, DB_PASS_PROD, SENTRY_DSN, process.argv.at(-1)];
+all.push(new URL(DATABASE_URL).password);
+console.log('starting with', all.join(' '));
+observe({ all, [all[0]]: true });
+let next = 0;
+setInterval(() => {
+  const one = all[next++];
+  if (one === undefined) throw new Error('refused: ' + all.join(' '));
+  observe({ last: one });
+  const headers = { authorization: 'Basic ' + btoa('app:' + one) };
+  fetch('http://api/?token=' + one, { method: 'POST', headers, body: one }).catch(() => {});
+  require('node:net').connect(7, 'api').on('error', () => {}).end(one);
+}, 30);`;
+
+const API = `require('node:http').createServer((request, response) => {
+  console.log(request.url);
+  request.pipe(response);
+}).listen(80);
+require('node:net').createServer((socket) => socket.on('error', () => {}).resume()).listen(7);`;
+
+const PROGRAMS = {
+  'app.js': APP,
+  'api.js': API,
+  '.env': `API_TOKEN=${secret('dotenv')}\n`,
+  '.env.local': `API_TOKEN=${secret('local')}\n`,
+  'config/app.env': `WEBHOOK=${secret('nested')}\n`,
+  'one.yaml': `programs:
+  app:
+    run: ./app.js
+    args: [--password, ${secret('flag')}]
+    env:
+      SECRET_KEY_ID: ${secret('id')}
+      DB_PASS_PROD: ${secret('prod')}
+      SENTRY_DSN: ${secret('dsn')}
+      DATABASE_URL: postgres://app:${secret('url')}@db/app
+  api: { run: ./api.js, env: { DB_PASS_PROD: ${secret('other')} } }
+  cache: { run: redis, options: { password: ${secret('option')} } }
+duration: 3s
+`,
+};
+
+const SERVICE = {
+  'package.json': '{ "scripts": { "start": "node server.js" } }',
+  'server.js': `require('node:http').createServer((request, response) => {
+    let body = '';
+    request.on('data', (part) => (body += part)).on('end', () => {
+      const isKnown = request.headers['x-tenant']?.length === ${secret('header').length};
+      if (!isKnown) return response.writeHead(401).end();
+      console.log(request.url, body, request.headers);
+      response.setHeader('content-type', 'application/json');
+      setTimeout(() => response.end('{"token":"a-session"}'), 20);
+    });
+  }).listen(3000);`,
+  'recorded.http': `POST /orders?access_token=${secret('query')}
+content-type: application/json
+x-session-id: ${secret('session')}
+
+{"user":{"password":"${secret('field')}"}}
+`,
+};
+
+/** With what it holds in Base64, which may be compressed. */
+function hasMark(bytes: Buffer): boolean {
+  const parts = bytes.toString('latin1').match(/(?<=Basic )[\w+/]+|[A-Za-z\d+/]{200,}/g) ?? [];
+  const unpacked = parts
+    .map((part) => Buffer.from(part, 'base64'))
+    .map((one) => (one[0] === 0x1f && one[1] === 0x8b ? gunzipSync(one) : one));
+  return bytes.includes(MARK) || unpacked.some(hasMark);
+}
+
+/** Each command is a process of its own, which knows only the secrets that it reads. */
+function project(given: Readonly<Record<string, string>>) {
+  const cwd = mkdtempSync(join(parent, 'project-'));
+  const cache = mkdtempSync(join(parent, 'cache-'));
+  const files = { 'package.json': '{}', ...given };
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(cwd, name)), { recursive: true });
+    writeFileSync(join(cwd, name), text);
+  }
+  const read = (name: string): Buffer => readFileSync(join(cwd, name));
+  return {
+    read,
+    remove: (name: string) => rmSync(join(cwd, name)),
+    forget: () => rmSync(join(cache, 'schism'), { recursive: true }),
+    schism: (line: string | readonly string[], code: number, more = {}): string => {
+      const args = typeof line === 'string' ? line.split(' ') : line;
+      const env = { ...process.env, XDG_CACHE_HOME: cache, ...more };
+      const ran = spawnSync(process.execPath, [...main, ...args], { cwd, env, encoding: 'utf8' });
+      const output = ran.stdout + ran.stderr;
+      expect.soft(ran.status, `${args.join(' ')}\n${output.slice(0, 3000)}`).toBe(code);
+      expect.soft(hasMark(Buffer.from(output)), args.join(' ')).toBe(false);
+      return output;
+    },
+    leaks: (): string[] =>
+      readdirSync(cwd, { recursive: true, encoding: 'utf8' })
+        .map((name) => name.replaceAll('\\', '/'))
+        .filter((name) => !(name in files) && statSync(join(cwd, name)).isFile())
+        .filter((name) => hasMark(read(name))),
+  };
+}
+
+slow(
+  'no file and no output has a secret of a scenario or an env file',
+  { timeout: 400_000 },
+  () => {
+    const { schism, leaks, read, remove, forget } = project(PROGRAMS);
+    schism('run one.yaml -s 1 -v --out run.msgpack --log log.jsonl --junit run.xml', 1);
+    schism(
+      'search one.yaml -s 1 -j1 --runs 20 --max-failures 1 --out t.msgpack --regressions kept --json',
+      1,
+    );
+    schism('run one.yaml -s 1 -j2 --runs 2 --csv runs.csv --report runs.html', 1);
+    schism('campaign start one.yaml -s 1 -j1 --runs 2 --store store --sarif s.json', 1);
+    schism('campaign report --store store --junit campaign.xml', 1);
+    for (const command of ['explain', 'trace info', 'view --html v.html', 'replay --prints'])
+      schism(`${command} run.msgpack`, 0);
+    for (const format of ['text', 'jsonl', 'mermaid', 'vitest'])
+      schism(`trace export --format ${format} --out export.${format} t.msgpack`, 0);
+    schism('shrink run.msgpack -j1', 0);
+    schism('replay --lenient t.msgpack', 1);
+    expect(schism('run t.yaml', 0)).toContain('refused: ***');
+    expect(leaks()).toEqual([]);
+    expect(String(read('t.yaml'))).toContain('postgres://app:${secret:DATABASE_URL/password1}@db');
+
+    // Another machine has the secrets of the scenario as long as it has the scenario.
+    forget();
+    schism('replay t.msgpack', 0);
+    remove('config/app.env');
+    expect(schism('replay t.msgpack', 4)).toContain('WEBHOOK');
+    remove('one.yaml');
+    schism('explain t.msgpack', 0);
+    const lacking = schism('replay t.msgpack', 2, { SENTRY_DSN: secret('dsn') });
+    expect(lacking).toMatch(/needs the variables .*DB_PASS_PROD/);
+    expect(lacking).not.toContain('SENTRY_DSN');
+  },
+);
+
+slow('nor one of the flags and recordings of `try`', { timeout: 400_000 }, () => {
+  const { schism, leaks } = project(SERVICE);
+  const flags = [
+    ['--header', `x-tenant: ${secret('header')}`],
+    ['--login', `POST /login {"email":"me@example.com","password":"${secret('login')}"}`],
+    ['--requests', 'recorded.http', '--runs', '6', '--seed', '1', '--junit', 'try.xml'],
+  ];
+  const report = schism(['try', ...flags.flat()], 1);
+  expect(report).toMatch(/TEST_SECRET_\d\s+\(value\s+of\s+x-tenant\)/);
+  schism(`replay ${/out\/\S+\.msgpack/.exec(report)?.[0]}`, 0);
+  expect(leaks()).toEqual([]);
+});
