@@ -244,6 +244,6 @@ slow.each([
   const options = { max_entries: 1, snapshot_threshold: 1 };
   const keys = { protocol: 'raft', ...THREE, disk: { sync_ms: 0.5 }, options, mutants };
   const raft = subject({ ...keys, extra_faults: ['torn-write'] });
-  const { violated, idleKinds } = searched(raft, 200, only(extraFaults));
+  const { violated, idleKinds } = searched(raft, 400, only(extraFaults));
   expect({ fails: violated !== null, idleKinds }).toEqual({ fails, idleKinds: [] });
 });
