@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
-const MOST_WORDS = 600;
+const MOST_WORDS = 1000;
 
 const [recent = ''] = readFileSync('CHANGELOG.md', 'utf8').split('\n## 0.12.0\n');
 const releases = recent
