@@ -44,7 +44,7 @@ test('a hang shows its cycle once, and each event is in a line', () => {
 
 slow('the cycle of a long hang counts the events that are not recorded too', () => {
   const { text, trace } = played(subject(sevenNodes));
-  expect(text).toContain(`… the lines above tell the first 1000 of ${trace.events.length} events`);
+  expect(text).toContain(`the first 1000 events; the cycle counts all ${trace.events.length}`);
   expect(text).toContain('RequestVoteReply term=10 granted=false (840 times since 171 ms)');
   expect(text).not.toContain('not synced');
 });

@@ -2,6 +2,7 @@
 import { WARNING_GROUP, type Violation } from '../../engine/index.ts';
 import { printable, rareNeeds, rareText } from '../../report/index.ts';
 import { missingRules } from '../../evidence/index.ts';
+import { isClassFile } from '../../load/registry/index.ts';
 import { moduleNamedIn, PROGRAMS, type Prepared } from '../../scenario/index.ts';
 import { momentOf, seedText, snapshotEvery, whenText } from '../../trace/index.ts';
 import type { Divergence, Moment, Trace } from '../../trace/index.ts';
@@ -189,7 +190,8 @@ or a variable outside its state. Use effects.now() and effects.choose() instead.
 `;
 
 function likelyCause({ header }: Trace): string {
-  // A WebAssembly module cannot reach the real clock or real randomness.
+  // A class and a WebAssembly module cannot reach the real clock or real randomness.
+  if (isClassFile(header.protocol)) return '';
   return moduleNamedIn(header.scenario.text)?.endsWith('.wasm') === false ? nondeterminismHint : '';
 }
 

@@ -23,6 +23,8 @@ interface DueBefore {
   readonly name: string;
   readonly isTimer: boolean;
   readonly lateMs: number;
+  /** It ran at its own time, this long before the event that lets its effects out. */
+  readonly heldMs?: number;
   /** It changed the node's state, so the event's own timer has not fired. */
   readonly isAlone: boolean;
 }

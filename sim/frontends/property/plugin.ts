@@ -10,6 +10,7 @@ import { collectedBy, isOurReporter } from './reporter.ts';
 import { Schedule } from './schedule.ts';
 import { judgeProperty } from './verdict.ts';
 
+/** @public The entry points of the package import it. */
 export { namesOfFastCheck } from './versions.ts';
 
 type Generate<T> = (random: fc.Random, runId?: number) => fc.Value<T>;
@@ -38,7 +39,10 @@ export function plugin(options: PluginOptions = {}): <T>() => PluginInstance<T> 
 
 const installed = new WeakSet<object>();
 
-/** Lets a copy of fast-check judge every property that has runs. An old one has no way to. */
+/**
+ * Lets a copy of fast-check judge every property that has runs. An old one has no way to.
+ * @public The entry points of the package import it.
+ */
 export function installIn({ installGlobalPlugin }: Partial<typeof fc>): void {
   if (installGlobalPlugin === undefined || installed.has(installGlobalPlugin)) return;
   installed.add(installGlobalPlugin);

@@ -214,7 +214,8 @@ export class LiveNode implements Owner {
     }
     if (last === null) return;
     const name = this.slots.titleOf(this.lastFired);
-    step.dueBefore = { name, isTimer: true, lateMs: 0, isAlone: true };
+    const heldMs = step.steady - process.instance.steady;
+    step.dueBefore = { name, isTimer: true, lateMs: 0, heldMs, isAlone: true };
   }
 
   /** Runs the immediates that wait, or else the earliest timer, which it returns. */

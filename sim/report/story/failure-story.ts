@@ -40,7 +40,7 @@ export function failureStory(world: World, recorded: Recorded): StoryData {
   const violation = world.violation as Violation;
   const { at, event, invariant, message } = violation;
   const hangs = isHang(world);
-  const omission = omissionText(told, event + 1);
+  const omission = omissionText(told, event + 1, hangs);
   const opening = { at: 0, event: -1, events: [], text: start, details: [] };
   // A run goes on after a wrong reply until its history is checked.
   const own = told ? [opening, ...told.lines] : overviewUntil(at, recorded);
@@ -72,9 +72,16 @@ function overviewUntil(at: number, { overview, start, cycle }: Recorded): StoryL
 }
 
 /** Null if each of the run's events is in a line. */
-function omissionText(told: Told | null, events: number): string | null {
+function omissionText(told: Told | null, events: number, hangs: boolean): string | null {
   if (told === null) return `an overview of ${events} events, without their messages and timers`;
   if (told.events === events) return null;
+  // The cycle counts all its events, but only the recorded steps have lines.
+  if (hangs && told.recorded < events) {
+    const lines = told.isSelection ? 'are a selection from' : 'tell';
+    const first = `the first ${told.recorded} events`;
+    return `the lines above ${lines} ${first}; the cycle counts all ${events}`;
+  }
+  if (hangs && told.isSelection) return `the lines above are a selection from ${events} events`;
   const share = `${told.events} of ${events} events`;
   return `the lines above ${told.isSelection ? 'are a selection:' : 'tell the first'} ${share}`;
 }

@@ -38,9 +38,10 @@ export function asItRan(
   { dueBefore }: ClassDetails,
 ): Partial<Pick<Step, 'type' | 'content' | 'notes'>> {
   if (dueBefore === undefined) return {};
-  const { name, isTimer, lateMs, isAlone } = dueBefore;
+  const { name, isTimer, lateMs, heldMs = 0, isAlone } = dueBefore;
   const late = lateMs >= LATE_MS ? [`${ms(1000 * lateMs)} late`] : [];
-  if (isAlone) return { type: name, content: '', notes: late };
+  const held = heldMs >= LATE_MS ? [`by its node's clock ${ms(1000 * heldMs)} earlier`] : [];
+  if (isAlone) return { type: name, content: '', notes: [...late, ...held] };
   const isNews = !isTimer && late.length > 0;
   return isNews ? { notes: [...notes, `after a ${name} that is ${late.join('')}`] } : {};
 }

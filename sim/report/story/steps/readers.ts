@@ -6,7 +6,7 @@ import type { WithClassDetails, World } from '../../../engine/index.ts';
 import { list } from '../../../faults/index.ts';
 import { epochWord, namedEpoch, ranges } from '../format.ts';
 import { groupBy } from '../group-by.ts';
-import { fieldChanges, fieldsOf, type Fields } from './fields.ts';
+import { fieldChanges, fieldsOf } from './fields.ts';
 import { droppedEntries, serverChanges, serverOf, type Changes, type Server } from './server.ts';
 import { attempt, brief, type Effect, type Step } from './step.ts';
 
@@ -62,11 +62,14 @@ export function readerOf(world: World, isUsers: boolean): Reader {
       }),
     );
   }
-  return reader<Fields>(
-    world,
-    (state) => fieldsOf(world, state, isUsers),
-    (before, now) => ({ ...NOTHING, changes: fieldChanges(world, before, now) }),
-  );
+  const read = (state: object) => {
+    const fields = fieldsOf(world, state, isUsers);
+    return fields && { fields, leads: isUsers && protocol.observe(state).leads };
+  };
+  return reader(world, read, (before, now) => ({
+    changes: fieldChanges(world, before.fields, now.fields),
+    isMilestone: now.leads && !before.leads,
+  }));
 }
 
 /**

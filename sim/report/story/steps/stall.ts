@@ -76,6 +76,7 @@ export function tellStall(world: World, all: readonly Step[], stall: Stall): Tol
       ...repeated.map((line) => ({ ...line, events })),
     ],
     events: chosen.flatMap(eventsOf).length + (repeated.length === 0 ? 0 : events.length),
+    recorded: steps.length,
     isSelection,
   };
 }

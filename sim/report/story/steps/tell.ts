@@ -22,6 +22,8 @@ export interface Told {
   readonly lines: readonly StoryLine[];
   /** How many events the lines stand for. */
   readonly events: number;
+  /** How many of the run's first events were recorded as steps. */
+  readonly recorded: number;
   /** Lines were chosen among more. */
   readonly isSelection: boolean;
 }
@@ -66,6 +68,7 @@ export function tell(world: World, all: readonly Step[], circumstances: Circumst
   return {
     lines: withOverdueTimers(lines, overdue, world),
     events: groups.flatMap(eventsOf).length,
+    recorded: steps.length,
     isSelection: groups.length < length,
   };
 }
