@@ -136,7 +136,8 @@ export function onMissing(
   const progress = progressOf(state, from, epoch);
   if (progress === null) return;
   const next = Math.max(progress.match, lastIndex) + 1;
-  if (!mayGoBack(progress, next)) return;
+  // A late refusal may come from a backup that has everything by now.
+  if (next > state.log.lastIndex || !mayGoBack(progress, next)) return;
   progress.next = next;
   send(state, from, next, effects);
 }

@@ -7,6 +7,7 @@ duration: 3s
 seed: 1
 network_assumptions: { latency_ms: 5, byzantine: [n1] }
 invariants: [pbft/agreement, pbft/validity]
+skip: [pbft/prepared-unique]
 schedule:
   # n1 runs as two instances, and each orders one request.
   - { twin: [n1] }

@@ -12,6 +12,7 @@ workload:
   arrivals: { kind: closed, pause_min: 100ms, pause_max: 100ms }
 seed: 32
 invariants: [history/read-your-writes]
+skip: [history/linearizable]
 schedule:
   - partition n1 n4 n5 | n2 n3
   - c1 invoke

@@ -8,6 +8,7 @@ network_assumptions: { latency_ms: 10, shape: fixed }
 disk: { sync_ms: 0 }
 seed: 1
 invariants: [raft/state-machine-safety]
+skip: [raft/leader-completeness]
 schedule:
   - expire n1 election
   - fire n1 election

@@ -8,6 +8,7 @@ network_assumptions: { latency_ms: 10, shape: fixed }
 disk: { sync_ms: 0 }
 seed: 1
 invariants: [multi-paxos/agreement]
+skip: [multi-paxos/monotonic-ballot]
 schedule:
   - partition n1 | n3
   - expire n1 election

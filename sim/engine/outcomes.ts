@@ -7,6 +7,8 @@ import type { World, WorldConfig } from './world-interface.ts';
 /** The codes of the warnings that tell an outcome. */
 export const STALLED = 'progress-stalled';
 export const STALL_EXCUSED = 'stall-excused';
+/** The one excuse of a stall that is no fault. */
+export const LONG_TIMER = 'a pending timer that is too long to wait for';
 export const CHECK_CUT = 'progress-check-cut';
 export const IDLE_LAG = 'idle-member-stays-behind';
 

@@ -1,5 +1,5 @@
 /** Tells each stall that failed no run, and each check of progress that got no answer. */
-import { CHECK_CUT, IDLE_LAG } from '../engine/index.ts';
+import { CHECK_CUT, IDLE_LAG, LONG_TIMER } from '../engine/index.ts';
 import { STALL_EXCUSED, STALLED, type Tally } from '../engine/index.ts';
 import { described, reason, type Reason } from '../reasons/index.ts';
 import { runFeatures } from './features.ts';
@@ -33,7 +33,12 @@ function excusedStalls(tally: Readonly<Tally>): Reason[] {
   const excused = outcomesOfRuns(tally, 'excused');
   return Object.entries(runsByCheck(tally, 'excused')).map(([invariant, runs]) => {
     const fault = excused.find((one) => one.invariant === invariant)?.cause ?? '';
-    return reason(STALL_EXCUSED, { invariant, runs, fault });
+    const told = reason(STALL_EXCUSED, { invariant, runs, fault });
+    if (fault !== LONG_TIMER) return told;
+    const message =
+      `${invariant} saw a stall in ${runs} of the runs, but ${fault} might still end it; ` +
+      'read that run, or make the timer shorter in the test';
+    return { ...told, message };
   });
 }
 

@@ -78,7 +78,7 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
     ...suspiciousSteps(tally),
     ...unexplainedSteps(tally),
     ...recordsIn(tally, 'fields-unfit')
-      .slice(0, 1)
+      .filter((one, i, all) => all.findIndex(({ invariant }) => invariant === one.invariant) === i)
       .map(({ invariant, problem }) => reason('fields-unfit', { invariant, problem })),
     ...excusedVotes(scenario, tally),
     ...lockWarnings(tally),

@@ -1,5 +1,6 @@
 /** A lie from another run accuses no right class that has signatures of its own. */
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
+import { mayHoldOwnSignatures } from '../../sim/search/attack/own-signatures.ts';
 import { slow } from '../helpers/slow.ts';
 import { classProject } from './project.ts';
 
@@ -53,7 +54,7 @@ const LYING = {
 const FLAGS = ['-n40', '--strategy', 'attack', '--shrink-attempts', '1'];
 
 slow('a class that uses a key of node:crypto gets no such lie', async () => {
-  const { text } = await search(BY_HMAC, LYING, FLAGS);
+  const { text } = await search(BY_HMAC, LYING, [...FLAGS, '-v']);
   expect(text).toContain('no violation');
   expect(text).not.toContain('message from another run');
   expect(text.replaceAll(/\s+/g, ' ')).toContain('none was borrowed');
@@ -94,6 +95,12 @@ slow('a digest of a secret may be a MAC, so it accuses no class', async () => {
   );
   const { code, text } = await search(source, LYING, FLAGS);
   expect(code, text).toBe(3);
+});
+
+test('bytes may be a MAC, also as a list or as a text, but a few numbers are none', () => {
+  const bytes = Array.from({ length: 32 }, (_, i) => (37 * i) % 256);
+  const proofs = [bytes, bytes.join('.'), [1, 2, 3]];
+  expect(proofs.map((proof) => mayHoldOwnSignatures([{ proof }], []))).toEqual([true, true, false]);
 });
 
 slow('a test that expects the violation still finds it', async () => {

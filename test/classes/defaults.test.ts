@@ -63,3 +63,32 @@ slow('a Raft with timeouts of 30 s passes', async () => {
   expect(code, text).toBe(0);
   expect(text).not.toContain('untested');
 });
+
+const ALONE = { cluster_config: { nodes: 1 } };
+
+slow("a user's rule does not judge the commands of the default check of progress", async () => {
+  const source = `export default () => {
+      const decisions = [];
+      const submit = ({ key, value }) => void decisions.push({ key, value });
+      return { receive() {}, submit, observe: () => ({ decisions }) };
+    };
+    const hasShortKeys = ({ decisions }) => decisions.every(({ key }) => key.length === 1);
+    export const invariants = { 'only submitted keys': (nodes) => nodes.every(hasShortKeys) };`;
+  const { text } = await search(source, { ...ALONE, bounds: { crashes: 0 } });
+  expect(text).not.toContain('✗');
+  expect(text).toContain('no violation');
+});
+
+slow('a stall that a very long timer may still end gets a warning', async () => {
+  const source = `export default ({ disk }) => {
+      const [decisions, hasRestarted] = [[], disk.read() !== null];
+      disk.writeSync(true);
+      function submit() {
+        setTimeout(() => {}, 1_800_000);
+        if (!hasRestarted) decisions.push(decisions.length);
+      }
+      return { receive() {}, submit, observe: () => ({ decisions }) };
+    };`;
+  const { text } = await search(source, ALONE, ['-n60']);
+  expect(unfolded(text)).toContain('a pending timer that is too long to wait for might still end');
+});

@@ -56,7 +56,7 @@ test('a node that is still loading has lost nothing', async () => {
 });
 
 test('digests keep as much of their beginning as tells them apart', () => {
-  const [a, b, c] = ['3fa9c1e0', '3fa9c1e7', 'b0'].map((start) => start.padEnd(64, '5'));
+  const [a, b, c = ''] = ['3fa9c1e0', '3fa9c1e7', 'b0'].map((start) => start.padEnd(64, '5'));
   const others = `n=${'1'.repeat(30)} hash 0cabba0df6024b44 at ${'folder/'.repeat(8)}`;
   const texts = [`${a} ${b} ${others}`, `${c.slice(0, 16)}… 0x${c} ${'Qk9E'.repeat(10)}WQ==`];
   const lines = withShortDigests(texts.map((text) => ({ at: 0, text, details: [] })));

@@ -38,7 +38,10 @@ slow('a pass names the functions that never ran, and counts the runs that decide
   const body = `class Log { add() { 'use strict'; decisions.push(1); } #cut() {} }
     const compact = () => ({});
     new Log().add();`;
-  const { text } = await search(moduleWith(body, '', 'export const unused = 1;'), {}, ['-n4']);
+  const { text } = await search(moduleWith(body, '', 'export const unused = 1;'), {}, [
+    '-n4',
+    '-v',
+  ]);
   expect(unfolded(text).replaceAll(/node\d+\.js/g, '')).toContain(
     '3 of 6 functions never ran: #cut (:3), compact (:4), receive (:6)',
   );
@@ -60,7 +63,7 @@ slow('a story has the delay of a timer, a nested bigint and the line of a write'
     setTimeout(function ask() { host.send(host.id, { ballot: { round: 7n } }); }, 150);`;
   const receive = 'receive(from, message) { save(message); decisions.push(from); }';
   const text = unfolded((await run(moduleWith(body, receive))).text);
-  expect(text).toMatch(/ask timer of 150 ms fires \[send at node\d+\.js:4]/);
+  expect(text).toMatch(/ask timer of 150 ms \(node\d+\.js:4\) fires \[send at node\d+\.js:4]/);
   expect(text).toMatch(/\[write at node\d+\.js:3, from line 5]/);
   expect(text).toContain('ballot={round:7}');
   expect(text).toContain('disk={ballot={round=7}}');
@@ -77,9 +80,8 @@ slow('a listed command may contain a list', async () => {
 slow('many listed commands do not crowd out the puts', async () => {
   const listing = "export const searchRequests = () => Array(200).fill({ type: 'other' });";
   const submit = "submit({ type }) { if (type === 'put') decisions.push(1); }";
-  const { text } = await search(moduleWith('', submit, listing), {
-    skip: ['liveness/every-member-decides'],
-  });
+  const fields = { skip: ['liveness/every-member-decides'] };
+  const { text } = await search(moduleWith('', submit, listing), fields, ['-n24', '-v']);
   expect(unfolded(text)).toMatch(/2\d of 24 runs decided something/);
 });
 

@@ -59,3 +59,15 @@ describe.each([
     expect(JSON.parse(out).covered.operations.ok).toBeGreaterThan(5);
   });
 });
+
+test('late refusals of a backup that has caught up cause no messages', () => {
+  const delay = { at: '1s', delay: { median: '200ms', between: 'n3' }, for: '300ms' };
+  const faults = [delay, ...puts(40, 'n1', 1000, 0)];
+  const scenario = {
+    protocol: 'replication',
+    cluster_config: { nodes: 3 },
+    duration: '2s',
+    faults,
+  };
+  expect(played(scenario).violation).toBeNull();
+});

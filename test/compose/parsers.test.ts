@@ -7,7 +7,12 @@ import { Findings } from '../../sim/programs/compose/findings.ts';
 import { readDockerfile } from '../../sim/programs/compose/image/dockerfile.ts';
 import { statementsIn } from '../../sim/programs/compose/image/statements.ts';
 import { readCompose } from '../../sim/programs/compose/index.ts';
-import { maskSecrets, passwordsIn, secretsAmong } from '../../sim/support/io/index.ts';
+import {
+  isSecretName,
+  maskSecrets,
+  passwordsIn,
+  secretsAmong,
+} from '../../sim/support/io/index.ts';
 import { problemsOf, project, useProjects } from './project.ts';
 import { slow } from '../helpers/slow.ts';
 
@@ -117,6 +122,10 @@ test('secrets are masked, also when they are escaped or cut off; ordinary values
   expect(maskSecrets('key sk_li… at redis://:p@ss@cache:6379/0', secrets)).toBe(
     'key ***… at redis://:***@cache:6379/0',
   );
+});
+
+test.each(['PASSCODE', 'AUTH_HEADER', 'SECRETSTRING', 'AUTHCODE'])('%s names a secret', (name) => {
+  expect(isSecretName(name)).toBe(true);
 });
 
 test('a password that equals the user name is masked only in its URL', () => {

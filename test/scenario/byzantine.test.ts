@@ -89,13 +89,15 @@ slow('every forged message in a story names a changed field', async () => {
 protocol: raft
 cluster_config: { nodes: 4 }
 network_assumptions: { latency_ms: 20, partition_probability: 0.2, byzantine: true }
-workload: { clients: 2 }
-seed: 1`;
-  const { out: told } = await cli(['run', '-', '--no-trace'], { input });
+workload: { clients: 2 }`;
+  let told = '';
+  for (const seed of ['1', '3', '4']) {
+    told += (await cli(['run', '-', '--no-trace', '--seed', seed], { input })).out;
+  }
   const lies = told.split('\n').filter((line) => / lies to |\(a lie/.test(line));
-  expect(lies).toHaveLength(4);
+  expect(lies).toHaveLength(3);
   for (const line of lies) expect(line).toMatch(/, where [\w.]+ (is|has) /);
-  expect(told).toContain('prev=15/1 +1 commit=14 (a lie, where entries has length 1 instead of 2)');
+  expect(told).toContain('term=5 ok match=45 (a lie, where term is 5 instead of 4)');
 });
 
 test('a story says once that the lies are over, when the last Byzantine fault ends', async () => {

@@ -41,5 +41,5 @@ export const multiPaxosInvariants: readonly Invariant[] = [
   liveness,
 ];
 
-/** Further checks of progress. They hold, but a scenario has to ask for them. */
+/** Further checks of progress, which hold only under the conditions of the protocol's promises. */
 export const further: readonly Invariant[] = [currentAcceptorsSuffice, learnersCatchUp];

@@ -33,7 +33,7 @@ export const internal: readonly Invariant[] = [
   believedIsPrepared,
 ];
 
-/** Checked only on request. */
+/** It holds only under the conditions of the protocol's promises. */
 export const further: readonly Invariant[] = [everyClientServed];
 
 /** In checking order. The first violation ends the run. */

@@ -1,5 +1,6 @@
 /** Bounded liveness of a class: after the faults, its members decide a new command. */
-import { isUnnamed, noteOutcome, STALLED, UnderSearch } from '../../engine/index.ts';
+import { isUnnamed, LONG_TIMER, noteOutcome, STALL_EXCUSED } from '../../engine/index.ts';
+import { STALLED, stopsAt, UnderSearch } from '../../engine/index.ts';
 import type { Fact, FaultAction, Finding, Invariant, RunFact, World } from '../../engine/index.ts';
 import { decidersOf } from '../electorate.ts';
 import type { Fault } from '../fault.ts';
@@ -39,7 +40,7 @@ export const everyMemberDecides: Invariant = {
   needsOnlyQuorum: true,
   title: 'after the faults, every running member decides a new command',
   source: 'the definition of consensus; Raft (extended), §5.3',
-  create: () => new MemberProgress(false),
+  create: () => new MemberProgress(MEMBER_PROGRESS),
 };
 
 export const clusterDecides: Invariant = {
@@ -47,13 +48,14 @@ export const clusterDecides: Invariant = {
   id: CLUSTER_PROGRESS,
   title: 'after the faults, a member of every quorum decides a new command: f + 1 in PBFT',
   source: 'Castro and Liskov, OSDI 1999, §4.1 and §4.5.2',
-  create: () => new MemberProgress(true),
+  create: () => new MemberProgress(CLUSTER_PROGRESS),
 };
 
 export const decidesAfterLies: Invariant = {
   ...clusterDecides,
   id: PROGRESS_AFTER_LIES,
   title: 'after the Byzantine nodes fall silent, f + 1 correct members decide a new command',
+  create: () => new MemberProgress(PROGRESS_AFTER_LIES),
 };
 
 /** The key that the stall would have if the check ended now. Null if there would be none. */
@@ -79,13 +81,15 @@ class MemberProgress implements Paced {
   private hasAcceptedOneDecision = false;
   /** The latest view at the first command. */
   private firstView = 0;
+  private readonly id: string;
   /** Some members may stay behind, as those of PBFT do. */
   private readonly allowsWaiting: boolean;
   private readonly awaited: typeof lateMembers;
 
-  constructor(allowsWaiting: boolean) {
-    this.allowsWaiting = allowsWaiting;
-    this.awaited = allowsWaiting ? lateUnlessEnough : lateMembers;
+  constructor(id: string) {
+    this.id = id;
+    this.allowsWaiting = id !== MEMBER_PROGRESS;
+    this.awaited = this.allowsWaiting ? lateUnlessEnough : lateMembers;
   }
 
   afterEvent(world: World, node: number): Finding | null {
@@ -131,14 +135,19 @@ class MemberProgress implements Paced {
   }
 
   fork(): MemberProgress {
-    return Object.assign(new MemberProgress(this.allowsWaiting), this);
+    return Object.assign(new MemberProgress(this.id), this);
   }
 
   private needsMoreTime(world: World): boolean {
     const neededUs = isEndOfSchedule(world) ? 0 : this.neededUs(world);
     if (neededUs <= Math.max(TIMEOUTS * unitUs(world), world.now - this.since.at)) return false;
-    if (neededUs === Infinity) this.hasGivenUp = true;
-    else this.overtimeUs = 1000 * Math.ceil(neededUs / TIMEOUTS / 1000);
+    if (neededUs < Infinity) {
+      this.overtimeUs = 1000 * Math.ceil(neededUs / TIMEOUTS / 1000);
+      return true;
+    }
+    if (stopsAt(world.config, STALL_EXCUSED, this.id)) return false;
+    noteOutcome(world, { invariant: this.id, outcome: 'excused', cause: LONG_TIMER });
+    this.hasGivenUp = true;
     return true;
   }
 

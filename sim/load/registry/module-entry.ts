@@ -32,7 +32,7 @@ export function entryOf(name: string, module: Module, known: Catalogue): Protoco
     const missing = lacking(entry, entryParts);
     if (missing !== null) return `the "entry" of the module ${name} has no ${missing}`;
     const guarded = guardedEntry(name, { ...(entry as unknown as ProtocolEntry), name });
-    return withChecks(guarded, false);
+    return withChecks(guarded, { isRaft: false, statesConsistency: true });
   }
   if (isObject(protocol) && 'onMessage' in protocol && 'start' in protocol) {
     const missing = lacking(protocol, protocolParts);
@@ -40,15 +40,22 @@ export function entryOf(name: string, module: Module, known: Catalogue): Protoco
     const own = wrap(name, guardedProtocol(name, protocol as unknown as AnyProtocol), module);
     if (typeof own === 'string') return own;
     const whole = 'defaultOptions' in module ? own : inheriting(own, known);
-    return withChecks(whole, observesRaft(protocol as unknown as AnyProtocol));
+    const isRaft = observesRaft(protocol as unknown as AnyProtocol);
+    return withChecks(whole, { isRaft, statesConsistency: false });
   }
   return `the module ${name} exports neither "protocol" (a Protocol) nor "entry" (a ProtocolEntry)`;
 }
 
-function withChecks(own: ProtocolEntry, isRaft: boolean): ProtocolEntry {
+function withChecks(
+  own: ProtocolEntry,
+  { isRaft, statesConsistency }: Readonly<Record<'isRaft' | 'statesConsistency', boolean>>,
+): ProtocolEntry {
   const startOf = firstObservations(own);
   const entry = withChecksOfFields(withRaft(own, isRaft, startOf));
-  return { ...entry, observedChecks: (wanted) => checksOfProtocol(wanted, entry, startOf) };
+  return {
+    ...entry,
+    observedChecks: (wanted) => checksOfProtocol(wanted, entry, startOf, statesConsistency),
+  };
 }
 
 /** With one of these, a scenario has something to check besides the invariants of its class. */

@@ -69,10 +69,12 @@ function hasLies({ network_assumptions: network }: Wanted): boolean {
 
 export type StartOf = (wanted: Wanted) => readonly Observation[];
 
+/** `statesConsistency`: the module exports its entry, and has so chosen what clients may see. */
 export function checksOfProtocol(
   wanted: Wanted,
   entry: ProtocolEntry,
   startOf: StartOf,
+  statesConsistency: boolean,
 ): ObservedChecks {
   const all = startOf(wanted);
   const [seen] = all;
@@ -83,6 +85,7 @@ export function checksOfProtocol(
     usual: showsRaft ? [...raftProperties, ...stepRules].map(({ id }) => id) : [],
     further: [...checksOfFields({ ...seen }), ...progressOf(wanted, entry, seen, showsRaft)],
     ...(isOrdered &&
+      !statesConsistency &&
       entry.promises === undefined &&
       entry.consistency === 'eventual' && { consistency: 'linearizable' }),
   };

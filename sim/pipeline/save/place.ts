@@ -82,7 +82,7 @@ export function baseNameOf(file: string): string {
   return file === '-' ? 'stdin' : basename(file).replace(/\.ya?ml$/i, '');
 }
 
-/** `raft` for `test/raft.test.ts`. */
+/** The file's name without `.test` or `.spec`, and without its ending. */
 export function testNameOf(file: string): string {
   return basename(file).replace(/(?:\.(?:test|spec))?\.\w+$/, '');
 }

@@ -1,5 +1,5 @@
 /** Saves a failed run: its trace, its scenario, its reports and its logs. */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import {
   aside,
@@ -102,6 +102,9 @@ export function refreshArtifacts(path: string, old: Trace, fresh: Artifacts, sty
   withFolderLock(dirname(path), () => {
     const [page, markdown] = [ownBeside(path, 'html'), ownBeside(path, 'md')];
     const hasScenario = fresh.hasSchedule && ownBeside(path, 'yaml') !== null;
+    const report = path.replace(/\.msgpack$/, '.md');
+    if (markdown === null && existsSync(report))
+      style.io.note(`${report} stays, and tells the old run\n`);
     const edited = editedBeside(path, old);
     if (edited !== null) style.io.note(`${edited} stays, because it may have edits of yours\n`);
     const { isUnfinished: _, ...test } = old.footer?.savedBy ?? {};

@@ -207,7 +207,10 @@ export const scenarioSchema = z
     slow_nodes: z
       .boolean()
       .optional()
-      .describe('Written by a shrink: any node or message may be late, despite the fault model.'),
+      .describe(
+        'Written by a shrink: any node or message may be late, despite the fault model. ' +
+          'A list under `invariants` is then all that is checked.',
+      ),
     random_faults: randomFaults.optional(),
     mutants: z
       .array(z.string())

@@ -8,6 +8,8 @@ import { isSignature } from '../../faults/index.ts';
 /** A name, a counter, or a name with a number. A signature has more bits. */
 const PLAIN_WORD = /^[a-z]{0,19}(\d*)$/i;
 const LARGEST_COUNTER = 1 << 20;
+/** So many small numbers in a row may be the bytes of a signature, and count as one word. */
+const BYTES = /\b(?:\d{1,3}[\s,.:;-]+){15,}\d{1,3}\b/g;
 
 /**
  * False if all that the messages hold is plain words, signatures of the host, and digests that
@@ -34,6 +36,14 @@ function isPlain(word: string): boolean {
 
 function wordsIn(value: unknown): string[] {
   if (isSignature(value)) return ['signer', 'tag', value.signer];
-  if (isObject(value)) return Object.entries(value).flat().flatMap(wordsIn);
-  return String(value).match(/[a-z\d]+/gi) ?? [];
+  const numbers = isObject(value) ? Object.values(value) : [];
+  const isList = numbers.length > 0 && numbers.every((one) => typeof one === 'number');
+  if (isObject(value) && !isList) return Object.entries(value).flat().flatMap(wordsIn);
+  const text = String(isList ? numbers : value).replaceAll(BYTES, inHex);
+  return text.match(/[a-z\d]+/gi) ?? [];
+}
+
+function inHex(bytes: string): string {
+  const digits = bytes.split(/\D+/).map((byte) => Number(byte).toString(16).padStart(2, '0'));
+  return digits.join('');
 }

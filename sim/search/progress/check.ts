@@ -11,6 +11,7 @@ import {
   adoptOutcomes,
   aside,
   isEventual,
+  isUnnamed,
   noteAbandoned,
   noteOutcome,
 } from '../../engine/index.ts';
@@ -168,18 +169,22 @@ function askUsersCodeFurther(world: World, plan: Plan): void {
   }
 }
 
+const TAKES_ANY_COMMAND = /^(?:raft|consensus|state-machine)\//;
+
 /**
  * The monitors that go on in the copy. Those of the clients' history do not, because it lacks the
  * check's commands. Nor do those of the run's end, which each wait would set off. The commands for
- * a class also pause the other checks of progress.
+ * a class also pause the other checks of progress, and the user's rules unless the test names the
+ * check that sends them.
  */
 function watchersOfCopy(world: World, { asksMembers = false }: Plan): Watcher[] {
   const eventual = new Set(world.config.invariants.filter(isEventual).map(({ id }) => id));
+  const isUnasked = asksMembers && memberChecksOf(world).every(({ id }) => isUnnamed(world, id));
   return world.watchers.filter(({ id, monitor }) => {
     if (id === IDLE_PROGRESS) return true;
     if (monitor.atEnd !== undefined || isMemberCheck(id)) return false;
     if (eventual.has(id)) return !asksMembers;
-    return monitor.afterClient === undefined;
+    return monitor.afterClient === undefined && (!isUnasked || TAKES_ANY_COMMAND.test(id));
   });
 }
 

@@ -4,7 +4,8 @@ import escapeRegExp from 'escape-string-regexp';
 const MASK = '***';
 /** For a name in snake case. The word may stand anywhere, unless the rest says what else it is. */
 const SECRET_NAME = new RegExp(
-  '(?:pass(?:word|wd|phrase)?|.pwd|secret|token|salt|credential|private|auth(?:orization)?|dsn|' +
+  '(?:(?:password|secret)[a-z]*|pass(?:wd|phrase|code)?|.pwd|token|salt|credential|private|dsn|' +
+    'auth(?:orization|code)?(?:_header$)?|' +
     '(?<!(?:idempotency|partition|routing|sort|cache)_)key|cookie$|session(?:_?id)?$)s?(?![a-z])' +
     '(?!.*_(?:file|path|dir|host|port|name|prefix|mode|method|type|header|ttl|timeout)$)',
 );

@@ -82,7 +82,7 @@ test('two libraries pass, and liferaft counts a repeated vote twice', async () =
   await project.run('npm ci --ignore-scripts --omit=optional --no-audit --no-fund');
   const schism = `node "${join(checkout.folder, MAIN)}"`;
   await project.run(`${schism} search tinyraft.yaml --runs 30 --jobs 1`);
-  const ticking = await project.run(`${schism} search coaty.yaml --runs 30 --jobs 1`);
+  const ticking = await project.run(`${schism} search coaty.yaml --runs 30 --jobs 1 -v`);
   expect(ticking).toContain('five invariants were on');
   const found = await project.run(`${schism} run liferaft.yaml --runs 200 --jobs 1`, 1);
   expect(found).toContain('raft/election-safety is violated');

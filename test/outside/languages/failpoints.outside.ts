@@ -1,6 +1,6 @@
 /** A search finds the mistakes that need a fault at one file call, and passes the repairs. */
 import { execFileSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
@@ -32,6 +32,8 @@ describe.skipIf(isSkipped('system calls', missingC))('faults at file calls (seed
     ['lease', 'disk', {}, /node waits .* for its disk when it writes \/data\/log/],
     ['unchecked', 'disk', {}, /node gets EIO when it writes \/data\/log/],
   ])('%s under %s, with %j', async (part, kind, program, story) => {
+    // A search does not replace the scenario that the test before has edited.
+    rmSync(at('found.yaml'), { force: true });
     const trace = at('found.msgpack');
     const search = (version: string, allowed: string, runs: number) => {
       const file = scenario({ args: [part, version], ...program }, { allowed_faults: [allowed] });

@@ -2,6 +2,8 @@
 import { isEventual } from '../../../engine/index.ts';
 import { catalogue } from '../../../load/registry/index.ts';
 import {
+  loadScenario,
+  prepare,
   promisesOf,
   USUAL_FACTS,
   writeYaml,
@@ -58,8 +60,7 @@ export function fieldsOf(
   const workload = { clients: 1, operations, arrivals };
   // A full batch would carry the new leader's entry too, and hide bugs such as Figure 8.
   const single = protocol === 'raft' && mutant !== null ? { max_entries: 1 } : {};
-  const invariants = goal ? [goal] : lampsOf(protocol, known);
-  return {
+  const fields = {
     name: `a live session of ${protocol}`,
     protocol,
     options: isPaperProtocol(protocol) ? { ...paperOptions[protocol], ...single } : { ...options },
@@ -72,8 +73,20 @@ export function fieldsOf(
     max_events: 1_000_000_000,
     seed: seed ?? 1,
     mutants: mutant === null ? [] : [mutant],
-    ...(invariants.length > 0 && { invariants }),
   };
+  return { ...fields, ...checkingOnly(goal ? [goal] : lampsOf(protocol, known), fields, known) };
+}
+
+/** The keys with which a scenario has just these checks, so that no other ends the session. */
+function checkingOnly(lamps: readonly string[], fields: object, known: Catalogue): object {
+  const loaded = loadScenario(writeYaml(fields), { file: 'live.yaml', catalogue: known });
+  // The session reports what is wrong with the fields.
+  if (!loaded.ok || lamps.length === 0) return {};
+  const { world } = prepare(loaded.scenario, { seed: '1', catalogue: known });
+  const usual = world.invariants.map(({ id }) => id);
+  const needsNames = lamps.some((id) => !usual.includes(id));
+  const skip = usual.filter((id) => !lamps.includes(id));
+  return { ...(needsNames && { invariants: lamps }), ...(skip.length > 0 && { skip }) };
 }
 
 /** The faults that the stage has a control for. */
