@@ -8,7 +8,7 @@ const { run } = classProject();
 const STRICT = { ...ALWAYS_LYING, strict: true };
 
 slow('a pass counts the lies that changed a node, and those that were verified', async () => {
-  const { code, text } = await run(claiming('signature', VERIFIES), STRICT);
+  const { code, text } = await run(claiming('signature', VERIFIES), STRICT, ['-v']);
   expect(code, text).toBe(0);
   expect(text).toMatch(/[01] of (\d{3}) delivered lies changed a correct node, \1 had a verified/);
 });

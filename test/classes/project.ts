@@ -11,7 +11,7 @@ export interface Outcome {
 
 interface Project {
   readonly folder: string;
-  readonly run: (source: string, fields?: object) => Promise<Outcome>;
+  readonly run: (source: string, fields?: object, flags?: string[]) => Promise<Outcome>;
   readonly search: (source: string, fields?: object, flags?: string[]) => Promise<Outcome>;
 }
 
@@ -32,7 +32,8 @@ export function classProject(
   }
   return {
     folder,
-    run: (source, fields = {}) => command(['run', '--no-html'], source, fields),
+    run: (source, fields = {}, flags = []) =>
+      command(['run', '--no-html', ...flags], source, fields),
     search: (source, fields = {}, flags = ['-n24']) =>
       command(['search', '-j1', ...flags], source, fields),
   };

@@ -117,7 +117,9 @@ test('the whole example passes, and says that the invariants were on', () => {
 });
 
 test('a short search of the whole example passes', () => {
-  expect(example(server, 'search -j1 --runs 4', '')).toMatch(/^exit 0.*five invariants were on/s);
+  expect(example(server, 'search -v -j1 --runs 4', '')).toMatch(
+    /^exit 0.*five invariants were on/s,
+  );
 });
 
 test('a lost term is a warning', () => {
