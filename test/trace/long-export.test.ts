@@ -9,7 +9,6 @@ import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 const path = join(folder, 'long.msgpack');
-const out = join(folder, 'export');
 const TINY_HEAP = ['--max-old-space-size=48', '--max-semi-space-size=2'];
 
 let trace: Trace;
@@ -23,6 +22,7 @@ slow.each([
   ['msgpack', () => Buffer.concat([...messagePackParts(trace)])],
   ['mermaid', () => Buffer.from(traceMermaid(trace))],
 ])('as %s, it has the bytes of an export from memory', (format, expected) => {
+  const out = join(folder, `export-${format}`);
   const { code, err } = cliProcess(['trace', 'export', path, '-f', format, '-o', out], TINY_HEAP);
   expect(code, err).toBe(0);
   expect(readFileSync(out).equals(expected())).toBe(true);

@@ -151,7 +151,7 @@ export const rows: Readonly<Record<string, Row>> = {
   },
   'a shared package hides a bug': {
     ...takingIds('({ worker: [a, b] }) => !a?.id || a.id !== b?.id', 'Math.random()', 'ids.next()'),
-    exceptions: properties(['passed', 'passed']),
+    exceptions: properties(['passed', 'inconclusive']),
     says: ['wrong', /shared the state of/],
   },
   "Schism's Math differs in the last digit": {
