@@ -104,16 +104,17 @@ slow('a recorded answer does not change with the state', async () => {
   expect((await run(bank, scenario)).code).toBe(0);
 });
 
-slow('a monitor without a hash is a gap of an exhaustive search', async () => {
+slow('a monitor of the user without a hash makes an exhaustive search inconclusive', async () => {
   const source = shared('true').replace(
     /export const invariants.*/,
     `const monitor = { afterEvent: () => null, fork: () => monitor };
     export const invariants = [{ id: 'own/x', title: 'x', source: 'x', create: () => monitor }];`,
   );
-  const lenient = await search(source, TWO, EXHAUSTIVE);
-  expect(lenient.code).toBe(0);
-  expect(lenient.text).toContain('own/x has no `hash`');
-  expect((await search(source, { ...TWO, strict: true }, EXHAUSTIVE)).code).toBe(3);
+  const { code, text } = await search(source, TWO, EXHAUSTIVE);
+  expect(code).toBe(3);
+  expect(text).toContain('own/x has no `hash`');
+  const hashed = source.replace('fork:', 'hash: () => 0, fork:');
+  expect((await search(hashed, TWO, EXHAUSTIVE)).code).toBe(0);
 });
 
 describe('a copy at the border', () => {
