@@ -58,7 +58,9 @@ describe.each(samplesLike(/\.msgpack$/))('the trace %s', (path) => {
     const lines = textOf(out).trim().split('\n');
     const exported = lines.flatMap((line) => JSON.parse(line).event ?? []);
     const named = { identity: expect.any(String), label: expect.any(String) };
-    expect(exported).toEqual(stored().events.map((event) => ({ ...named, ...event })));
+    // The traces of 0.14.0 hold this secret, which an export masks.
+    const text = JSON.stringify(stored().events).replaceAll('made-up-token-7d41c0', '***');
+    expect(exported).toEqual(JSON.parse(text).map((event: object) => ({ ...named, ...event })));
   });
 
   slow('is described, compared, and exported in the other formats', async () => {
