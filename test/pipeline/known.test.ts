@@ -292,7 +292,8 @@ test('all wrong entries are reported with their place and a remedy', async () =>
     { invariant: 'raft/election-safety' },
     { ...TWO_LEADERS, continue: true },
   ];
-  const { code, err } = await cli(['run', file('yaml', writeYaml({ ...raft, known }))]);
+  const text = writeYaml({ ...raft, skip: undefined, known });
+  const { code, err } = await cli(['run', file('yaml', text)]);
   expect(code).toBe(2);
   expect(err).toMatch(/yaml:10:.*no invariant.*yaml:12:.*add the key.*yaml:15:.*remove continue/s);
 });

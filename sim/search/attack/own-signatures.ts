@@ -8,7 +8,7 @@ import { isSignature } from '../../faults/index.ts';
 /** A name, a counter, or a name with a number. A signature has more bits. */
 const PLAIN_WORD = /^[a-z]{0,19}(\d*)$/i;
 const LARGEST_COUNTER = 1 << 20;
-/** So many small numbers in a row may be the bytes of a signature, and count as one word. */
+/** Sixteen small numbers in a row may be the bytes of a signature, and count as one word. */
 const BYTES = /\b(?:\d{1,3}[\s,.:;-]+){15,}\d{1,3}\b/g;
 
 /**
