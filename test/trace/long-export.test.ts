@@ -25,7 +25,10 @@ slow.each([
   const out = join(folder, `export-${format}`);
   const { code, err } = cliProcess(['trace', 'export', path, '-f', format, '-o', out], TINY_HEAP);
   expect(code, err).toBe(0);
-  expect(readFileSync(out).equals(expected())).toBe(true);
+  const written = readFileSync(out);
+  // A diagram ends with the comment by which Schism knows its own file.
+  const end = format === 'mermaid' ? written.lastIndexOf('%% Schism wrote') : undefined;
+  expect(written.subarray(0, end).equals(expected())).toBe(true);
 });
 
 slow('it is refused if one frame does not fit', () => {
