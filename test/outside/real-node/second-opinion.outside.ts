@@ -68,7 +68,7 @@ describe.skipIf(isSkipped('the real node', missingC))('the real node', () => {
   test.each([
     ['run', '--no-trace'],
     ['run', '--runs', '2', '--jobs', '1'],
-  ])('only warns of a crash that is expected: %s %s', async (...words) => {
+  ])('does not confirm a crash that is expected: %s %s', async (...words) => {
     const scenario = {
       programs: { app: { run: file(`setInterval(() => { ${DIFFERS} }, 100);`) } },
       duration: '1s',
@@ -77,7 +77,7 @@ describe.skipIf(isSkipped('the real node', missingC))('the real node', () => {
     const path = join(folder, 'expected.yaml');
     writeFileSync(path, JSON.stringify(scenario));
     const { code, out } = await cli([...words, path, '--seed', '1', '--json']);
-    expect([code, out]).toEqual([0, expect.stringContaining('"unconfirmed"')]);
+    expect([code, out]).toEqual([3, expect.stringContaining('"unconfirmed"')]);
   });
 
   test('runs a service that try cannot start otherwise', async () => {

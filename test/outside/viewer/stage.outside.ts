@@ -147,7 +147,9 @@ describe.skipIf(chromiumPath === null)('the stage', () => {
     const replay = await cli(['replay', join(folder, files['save trace']), '--json']);
     expect(JSON.parse(replay.out)).toMatchObject({ outcome: 'same', hash });
     const rerun = await cli(['run', join(folder, files.scenario), '--no-trace', '--json']);
-    expect([rerun.code, JSON.parse(rerun.out)]).toMatchObject([0, { hash }]);
+    // A session may end before its Byzantine node has told a lie.
+    const reasons = rerun.code === 0 ? [] : [{ code: 'no-lie-told' }];
+    expect(JSON.parse(rerun.out)).toMatchObject({ hash, verdict: { failures: [], reasons } });
     expect(errors).toEqual([]);
   });
 
