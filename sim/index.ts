@@ -16,13 +16,7 @@ export type {
   Simulated,
   SimulateOptions,
 } from './frontends/simulate/index.ts';
-export type {
-  CreateNode,
-  Host,
-  HostDisk,
-  HostedNode,
-  SimulatedHost,
-} from './programs/classes/index.ts';
+export type { CreateNode, Host, HostDisk, HostedNode, SimulatedHost } from './classes/index.ts';
 export type {
   CounterAdapter,
   ListAppendAdapter,

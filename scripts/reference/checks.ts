@@ -8,7 +8,7 @@ import { WARNING_GROUP } from '../../sim/engine/warnings.ts';
 import { clusterDecides, decidesAfterLies, everyMemberDecides } from '../../sim/faults/index.ts';
 import { plainInvariants } from '../../sim/rules/index.ts';
 import { deterministic, ruleInvariant } from '../../sim/load/registry/state-machine/invariants.ts';
-import { confirmedWriteCommitted } from '../../sim/programs/classes/confirmed-writes.ts';
+import { confirmedWriteCommitted } from '../../sim/classes/confirmed-writes.ts';
 import { noMisuse, noUncaughtError } from '../../sim/programs/cluster/checks/built-in.ts';
 import { comesBack } from '../../sim/programs/cluster/checks/comes-back.ts';
 import { noUnhandledException } from '../../sim/programs/cluster/checks/exceptions.ts';

@@ -1,6 +1,6 @@
 /** A class gets signed lies without a trial. */
 import { expect, onTestFinished, vi } from 'vitest';
-import { Inputs } from '../../sim/programs/classes/inputs.ts';
+import { Inputs } from '../../sim/classes/inputs.ts';
 import { cli } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
 import { classProject, moduleWith } from './project.ts';

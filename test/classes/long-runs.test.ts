@@ -1,6 +1,6 @@
 /** The time limit is for one event, however long its run is. */
 import { expect, onTestFinished, vi } from 'vitest';
-import { Inputs } from '../../sim/programs/classes/inputs.ts';
+import { Inputs } from '../../sim/classes/inputs.ts';
 import { limits } from '../../sim/programs/node/endless.ts';
 import { SearchContext } from '../../sim/search/index.ts';
 import { slow } from '../helpers/slow.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, vi } from 'vitest';
 import { scenarios } from '../../sim/frontends/property/index.ts';
-import { LiveNode } from '../../sim/programs/classes/live-node.ts';
+import { LiveNode } from '../../sim/classes/live-node.ts';
 import { cli } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
 import { classProject, moduleWith, type Outcome } from './project.ts';

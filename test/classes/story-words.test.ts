@@ -2,9 +2,9 @@
 import { runInThisContext } from 'node:vm';
 import { expect, test } from 'vitest';
 import type { Plain } from '../../sim/engine/index.ts';
-import { messageTexts } from '../../sim/programs/classes/deciding-fields.ts';
-import { envelopeOf } from '../../sim/programs/classes/messages.ts';
-import { titleOf } from '../../sim/programs/classes/timer-titles.ts';
+import { messageTexts } from '../../sim/classes/deciding-fields.ts';
+import { envelopeOf } from '../../sim/classes/messages.ts';
+import { titleOf } from '../../sim/classes/timer-titles.ts';
 import { withShortDigests } from '../../sim/report/story/index.ts';
 import { classProject, moduleWith } from './project.ts';
 

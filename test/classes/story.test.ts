@@ -2,8 +2,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { messageText } from '../../sim/programs/classes/message-text.ts';
-import { envelopeOf } from '../../sim/programs/classes/messages.ts';
+import { messageText } from '../../sim/classes/message-text.ts';
+import { envelopeOf } from '../../sim/classes/messages.ts';
 import { formatLines, storyLines } from '../../sim/report/index.ts';
 import { plainStyle } from '../../sim/support/io/index.ts';
 import { readTrace, type StoryData } from '../../sim/trace/index.ts';

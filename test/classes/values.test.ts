@@ -2,8 +2,8 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { oddityIn } from '../../sim/engine/index.ts';
-import { bodyOf, envelopeOf } from '../../sim/programs/classes/messages.ts';
-import { restored, shown, stored } from '../../sim/programs/classes/values.ts';
+import { bodyOf, envelopeOf } from '../../sim/classes/messages.ts';
+import { restored, shown, stored } from '../../sim/classes/values.ts';
 
 const builtins = { Promise, Map, Set, Date, object: () => ({}), array: () => [] };
 const anything = fc.anything({

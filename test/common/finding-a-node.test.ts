@@ -5,7 +5,7 @@ import { stayingClient } from '../../protocols/raft/mutants/staying-client.ts';
 import type { RetryConfig } from '../../protocols/common/index.ts';
 import type { ClientEffects, ClientProtocol, Response } from '../../sim/engine/index.ts';
 import { historyOf as recordedIn, type ClientHistory } from '../../sim/history/index.ts';
-import { cautiousClient } from '../../sim/programs/classes/client.ts';
+import { cautiousClient } from '../../sim/classes/client.ts';
 import { runText } from '../helpers/scenario-run.ts';
 import { slow } from '../helpers/slow.ts';
 import { defaultClientOptions } from '../helpers/workloads.ts';

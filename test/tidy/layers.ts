@@ -24,7 +24,7 @@ const nested = {
   support: 'io values threads package test-runner suggest syntax look',
   trace: 'metrics',
   search: 'shrink model-checker',
-  programs: 'machine node linux stand-ins wire compose maelstrom replicas cluster classes story',
+  programs: 'machine node linux stand-ins wire compose maelstrom replicas cluster story',
   load: 'registry run',
   report: 'story viewer',
   frontends: 'simulate property try campaign action advice vitest',
@@ -148,7 +148,7 @@ export const layers: readonly Layer[] = [
     packages: ['zod'],
   },
   {
-    folder: 'sim/programs/classes',
+    folder: 'sim/classes',
     may: [...sim('io machine node engine faults syntax values'), 'invariants', 'protocols/common'],
     packages: ['zod', 'acorn'],
   },
@@ -198,7 +198,7 @@ export const layers: readonly Layer[] = [
     folder: 'sim/load/run',
     may: [
       ...sim('advisor registry cluster compiled trace scenario faults history values engine io'),
-      'type sim/programs/classes',
+      'type sim/classes',
       'type sim/reasons',
     ],
   },

@@ -1,6 +1,6 @@
 /** The public `subject`. Unlike that of `sim/load`, it can load a class. */
 import { subject as open, type ProtocolModule, type Subject } from '../../load/run/index.ts';
-import { loadClass } from '../../programs/classes/index.ts';
+import { loadClass } from '../../classes/index.ts';
 import { cutTextWarnings } from '../../scenario/index.ts';
 import { warn } from './evidence.ts';
 

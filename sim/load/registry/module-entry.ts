@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { coreEntry, isCore, loadCore } from '../../compiled/index.ts';
 import { isObject, isSimulatorBug, type AnyProtocol, type Invariant } from '../../engine/index.ts';
-import type { LoadClass } from '../../programs/classes/index.ts';
+import type { LoadClass } from '../../classes/index.ts';
 import {
   classKind,
   plainIds,

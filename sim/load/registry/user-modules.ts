@@ -228,7 +228,7 @@ async function loadEntry(
   const module = isClassFile(path) ? null : await loadModule(name, path);
   if (typeof module === 'string') return module;
   if (module === null || isClassModule(module)) {
-    const { loadClass } = await import('../../programs/classes/index.ts');
+    const { loadClass } = await import('../../classes/index.ts');
     return classEntry(loadClass, name, path, Draft.of(text).source('').data);
   }
   watchCalls(name);

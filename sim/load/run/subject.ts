@@ -4,7 +4,7 @@ import { isAbsolute, resolve } from 'node:path';
 import { isCore } from '../../compiled/index.ts';
 import { catalogue, entryOf, withEntry, withStateMachine } from '../registry/index.ts';
 import { classEntry, isClassFile, isClassModule, withNodeRulesNow } from '../registry/index.ts';
-import type { LoadClass } from '../../programs/classes/index.ts';
+import type { LoadClass } from '../../classes/index.ts';
 import { checkSource, Draft, formatProblems, pathAt, prepare } from '../../scenario/index.ts';
 import type {
   Catalogue,

@@ -1,5 +1,5 @@
 /** The witness as a class. */
-import type { Host, HostedNode } from '../../../../sim/programs/classes/index.ts';
+import type { Host, HostedNode } from '../../../../sim/classes/index.ts';
 import { beatsOf, randomLife, say, TICK_MS } from './witness.ts';
 
 type Beat = { type: 'Beat'; beat: string };

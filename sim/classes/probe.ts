@@ -1,0 +1,89 @@
+/** Starts nodes outside any run, to learn what the module exports and what a node observes. */
+import { nodeName, type Plain } from '../engine/index.ts';
+import type { Source } from '../programs/node/index.ts';
+import { sourceWith, type ClassCode } from './code.ts';
+import { CREATE, mistake } from './errors.ts';
+import type { Signer } from './host.ts';
+import { Inputs } from './inputs.ts';
+import { placeholder } from './io-guard.ts';
+import { ClassProcess, refuse, type Exports } from './process.ts';
+import type { Input, Start } from './step.ts';
+import { supervised, takeInput } from './supervise.ts';
+import type { TimerChange } from './timers.ts';
+import type { Fields } from './values.ts';
+
+const MOST_NODES = 7;
+
+/** For steps outside a run. */
+export const idleSigner: Signer = { sign: () => ({ signer: 'n1', tag: 0 }), verify: () => true };
+
+export interface Probed {
+  readonly seen: Fields;
+  /** The known fields that are undefined at the start. */
+  readonly emptyFields: readonly string[];
+  readonly takesCommands: boolean;
+  readonly deduplicates: boolean;
+  /** The files that a node has evaluated for its start, without those of shared packages. */
+  readonly files: readonly Source[];
+  readonly ignoredHook: string | undefined;
+}
+
+export function exportsOf(code: ClassCode): Exports {
+  const process = new ClassProcess(code, 'n1', 1, () => {});
+  let exported: Exports = {};
+  supervised(() => process.run(0, 0, () => (exported = process.load())));
+  const { refusedAddOn: addOn } = process.instance.own;
+  if (process.failure !== null && addOn !== undefined && !code.replaced.has(addOn)) {
+    // A library imports its default storage, such as SQLite, even if it gets another.
+    const unusable = placeholder(() => refuse(`the native add-on ${addOn}`, true));
+    code.replaced.set(addOn, sourceWith(addOn, unusable));
+    return exportsOf(code);
+  }
+  if (process.failure !== null) throw process.failure;
+  const create = exported['default'];
+  if (typeof create === 'function' && !/^class\b/.test(String(create))) return exported;
+  throw mistake(code, CREATE, 'expected a function (host) => ({ receive, submit, observe })');
+}
+
+export function probe(code: ClassCode, count: number, options: Plain): Probed {
+  const nodes = Array.from({ length: count }, (_, index) => nodeName(index));
+  const first = { kind: 'start', nodes, options, disk: null, incarnation: 0, seed: 1 } as const;
+  code.heap.beginRun();
+  // Nodes may start differently, and a short run would not notice one that hangs.
+  const all = nodes
+    .slice(0, MOST_NODES)
+    .map((id) => supervised(() => probeOne(code, { ...first, id })));
+  return all[0] as Probed;
+}
+
+function probeOne(code: ClassCode, start: Start): Probed {
+  const inputs = new Inputs(code, start);
+  const timers = new Map<string, TimerChange>();
+  let input: Input = start;
+  let now = 0;
+  for (;;) {
+    for (const output of takeInput({ inputs, input, wall: now, steady: now, signer: idleSigner })) {
+      if (output.kind === 'timer') timers.set(`${output.name}/${output.key}`, output);
+    }
+    if (inputs.failure !== null) throw inputs.failure;
+    const { node, seen, process } = inputs.live ?? {};
+    if (node && seen && process) {
+      const takesCommands = node.submit !== undefined;
+      const deduplicates = node.deduplicates === true;
+      const { files, ignoredHook } = process.instance.own;
+      const emptyFields = inputs.live?.emptyFields ?? [];
+      return {
+        seen,
+        emptyFields,
+        takesCommands,
+        deduplicates,
+        files: [...files.keys()],
+        ignoredHook,
+      };
+    }
+    const armed = inputs.isWriting ? [] : [...timers.values()].filter(({ at }) => at !== null);
+    const [next] = armed.toSorted((a, b) => Number(a.at) - Number(b.at));
+    input = next ?? { kind: 'written' };
+    now = next?.at ?? now;
+  }
+}
