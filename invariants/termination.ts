@@ -129,7 +129,7 @@ class TerminationMonitor implements Monitor {
 
   private hasDecided({ state }: Running, { protocol }: WorldView): boolean {
     // Until a class has started, its fields are empty.
-    if (protocol.hasOpaqueState === true && 'isBlank' in protocol.observe(state)) return false;
+    if (protocol.isClass === true && 'isBlank' in protocol.observe(state)) return false;
     const answer = this.demand.hasDecided(state);
     if (typeof answer === 'boolean') return answer;
     throw new Error(`its function returned ${JSON.stringify(answer)}; expected true or false`);

@@ -103,7 +103,8 @@ export function classProtocol(
     name: code.name,
     paper: 'a class',
     durable: ['$disk'],
-    hasOpaqueState: true,
+    isClass: true,
+    isCostlyToCopy: true,
     takesPuts: probed.takesCommands,
     epochName: ['term', 'view'].find((name) => name in blank) ?? 'epoch',
     ...(!probed.deduplicates && {

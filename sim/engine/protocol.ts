@@ -294,11 +294,13 @@ export interface Protocol<
   hostFacts?(state: object): Readonly<Record<string, string>> | undefined;
   /** How many times the usual a node's events and restarts cost. A search then spends fewer. */
   costs?(state: object): { readonly event: number; readonly restart: number } | undefined;
+  /** A copy of the state is rebuilt from the node's inputs, so a search tries no handler on one. */
+  readonly isCostlyToCopy?: true;
   /**
-   * The state stands for a live object, which a copy rebuilds from the node's inputs. So a search
-   * neither tries a handler on a copy nor merges states, and it runs handlers within `takeSteps`.
+   * The nodes are objects of a class. Their states show only what `observe` returns, their messages
+   * have no declared form, and their handlers run within `takeSteps`.
    */
-  readonly hasOpaqueState?: true;
+  readonly isClass?: true;
   /** A client's attempt reaches `onRequest` at most once, and never after a later one. */
   readonly takesRequestsOnce?: true;
   /** The engine signs scripted requests, which have no client to sign them. */

@@ -39,7 +39,7 @@ function electoratesOf(world: World, asked: Iterable<number>): readonly Electora
     if (seen === null) continue;
     for (const group of seen.electorates ?? [world.nodeIds]) {
       // A class that waits to be added may know no members yet.
-      if (group.length === 0 && world.protocol.hasOpaqueState === true) continue;
+      if (group.length === 0 && world.protocol.isClass === true) continue;
       const quorum = seen.quorum ?? majorityOf(group.length);
       found.set(group, Math.max(quorum, found.get(group) ?? 0));
     }

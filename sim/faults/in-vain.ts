@@ -28,6 +28,6 @@ function hasJustDamaged({ hits, eventIndex }: World): boolean {
 /** A world does not tell Maelstrom nodes from other programs. */
 function subjectIn({ protocol, keepsOrder: isFifo }: World): FaultedNodes {
   if (protocol.kernel !== undefined) return { type: 'programs', isFifo };
-  if (protocol.hasOpaqueState === true) return { type: 'class', isFifo };
+  if (protocol.isClass === true) return { type: 'class', isFifo };
   return { type: protocol.strictFifo === true ? 'compiled' : 'protocol', isFifo };
 }

@@ -79,7 +79,7 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
   const faults = searchedModelOf(scenario);
   // A class that shows terms or views has leaders, even if it has none at first and shows no log.
   const isClassWithElections =
-    world.protocol.hasOpaqueState === true && world.protocol.epochName !== 'epoch';
+    world.protocol.isClass === true && world.protocol.epochName !== 'epoch';
   const extraFaults = extraFaultsOf(subject);
   const extra = extraFaults.length > 0 && { extraFaults };
   const about = {
@@ -92,9 +92,9 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
     leansOnClocks: driftBoundOf(world) !== null,
     assumesSynchrony: world.protocol.assumesSynchrony === true,
     runsPrograms,
-    runsClasses: world.protocol.hasOpaqueState === true,
+    runsClasses: world.protocol.isClass === true,
     hasOnlyCommands:
-      world.protocol.hasOpaqueState === true &&
+      world.protocol.isClass === true &&
       world.clients !== null &&
       !mayLie(scenario.network_assumptions) &&
       isLeaderless(begin(subject, seed).world),

@@ -60,7 +60,7 @@ export class Audit {
 
   sample({ protocol, nodeIds }: WorldView, argument: RuleArgument, time: RuleTime): void {
     const { call, code, memory } = this.rule;
-    const builtIn = protocol.hasOpaqueState === true ? '' : protocol.name;
+    const builtIn = protocol.isClass === true ? '' : protocol.name;
     const tried = code.changes.length === 0 ? call : memory.spare;
     const trial = tried && new Trial(tried, argument, time);
     for (const read of readsOf(call, argument, time)) {

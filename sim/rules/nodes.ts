@@ -36,7 +36,7 @@ export class NodesView implements RuleView {
       // The rule would take a paused node for the holder of an expired lease.
       if (state === null || hasOverdueLease(world, node)) continue;
       const seen = protocol.observe(state);
-      if (protocol.hasOpaqueState !== true) {
+      if (protocol.isClass !== true) {
         nodes.push(
           hasTerms ? { id, term: seen.epoch, ...seen, ...state } : { id, ...seen, ...state },
         );

@@ -17,7 +17,7 @@ export function passesLastEpoch(world: World, { actor, name, key, at }: Timer): 
   const last = world.config.bounds?.epochs;
   const node = world.nodes[actor];
   if (last === undefined || !node?.state || world.isByzantine(actor)) return false;
-  if (world.protocol.hasOpaqueState === true) {
+  if (world.protocol.isCostlyToCopy === true) {
     const { leads, epoch } = world.protocol.observe(node.state);
     return !leads && epoch >= last;
   }

@@ -152,7 +152,7 @@ export class SearchContext {
    * that is too long for one step is given up, and `playAgain` makes it event by event.
    */
   supervised(play: () => Played, playAgain: () => Played = play): Played {
-    if (this.protocol?.hasOpaqueState !== true || !this.protocol.takeSteps) return play();
+    if (this.protocol?.isClass !== true || !this.protocol.takeSteps) return play();
     let played!: Played;
     let isGivenUp = false;
     const step = (): boolean => {

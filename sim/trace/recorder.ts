@@ -120,7 +120,7 @@ export class Recorder implements Observer {
       nodes: [...world.nodeIds],
       clients: world.clients.map(({ id }) => id),
       states: this.extent.states ? undefined : false,
-      ...(world.protocol.hasOpaqueState === true && { hasOpaqueState: true }),
+      ...(world.protocol.isClass === true && { hasOpaqueState: true }),
       marksLate: true,
       ...(this.search !== null && { asPlayed: true }),
     };

@@ -96,7 +96,7 @@ function unsupportedFeatures({ scenario, catalogue }: Subject): string[] {
         'exhaustive`',
     );
   }
-  if (protocol?.hasOpaqueState === true) {
+  if (protocol?.isClass === true) {
     problems.push(
       'exhaustive search merges equal states, and cannot compare the objects of a class: remove ' +
         '`--strategy exhaustive`, or write a protocol',

@@ -211,7 +211,7 @@ function lie(
 
 /** A field that a lie to a class lacks, although all true messages of its type have had it. */
 function missingField({ protocol, adversary }: World, said: Payload): string | undefined {
-  if (protocol.hasOpaqueState !== true) return undefined;
+  if (protocol.isClass !== true) return undefined;
   const { memory } = adversary as ByzantineAdversary;
   const truths = memory.ofType(typeOf(said)).map(({ payload }) => payload as object);
   return Object.keys(truths[0] ?? {}).find(

@@ -95,7 +95,7 @@ export class ByzantineAdversary implements Adversary {
 
   begin(world: World): void {
     const { named, drawn, isBeyondTolerance = false } = this.config;
-    if (world.protocol.hasOpaqueState) this.openSignatures = new OpenSignatures();
+    if (world.protocol.isClass) this.openSignatures = new OpenSignatures();
     // The draws do not depend on the names, so naming a drawn node changes nothing.
     const stream = hashPlain(world.draws.streams.faults, 'liars');
     const draw = (bound: number) => world.draws.draw(stream, 0, bound);
@@ -141,7 +141,7 @@ export class ByzantineAdversary implements Adversary {
   sent(world: World, event: PendingEvent): void {
     this.memory.saw(event.from, event.payload);
     this.openSignatures?.saw(event.payload);
-    if (world.protocol.hasOpaqueState) {
+    if (world.protocol.isClass) {
       // Early in a run, each author may have sent only one type, which then looks like its label.
       this.labelsIn(world).saw(event.from, event.payload as Part, ['type']);
     }

@@ -53,7 +53,7 @@ export function hasReached(world: World, node: number, goal: Goal): boolean {
 /** The highest position that a node has decided. Without numbered positions, their number. */
 export function reachOf(world: World, node: number): number {
   const { decided = 0, log = null } = observe(world, node) ?? {};
-  if (log !== null || world.protocol.hasOpaqueState !== true) return decided;
+  if (log !== null || world.protocol.isClass !== true) return decided;
   const first = Array.isArray(fieldOf(world, node, 'decisions')) ? 1 : 0;
   const positions = positionsOf(world, node).map((position) => Number(position) + first);
   if (!positions.every(Number.isInteger)) return decided;

@@ -13,7 +13,7 @@ export function probesReads(subject: Subject, seed: string): boolean {
   const { world, expectation } = subject.prepare(seed);
   if (nodeKindOf(subject).runsPrograms === true) return false;
   const hasUsualClient = world.clients?.protocol === subject.catalogue.defaultClient;
-  if (!hasUsualClient && world.protocol.hasOpaqueState !== true) return false;
+  if (!hasUsualClient && world.protocol.isClass !== true) return false;
   const expectsOther =
     expectation.type === 'each' &&
     [...expectation.of].some(([id, outcome]) => outcome === 'violates' && id !== LINEARIZABLE);

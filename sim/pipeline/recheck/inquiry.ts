@@ -62,7 +62,7 @@ export class Inquiry {
     this.hasRule =
       isListed || invariant.startsWith('protocol/') || invariant.startsWith(WARNING_GROUP);
     this.hasCostlyStart =
-      nodeKindOf(subject).runsPrograms === true || protocol.hasOpaqueState === true;
+      nodeKindOf(subject).runsPrograms === true || protocol.isCostlyToCopy === true;
     this.known = known;
     this.player = new Player(invariant, isOver, known.key);
     this.isOver = isOver;

@@ -92,7 +92,7 @@ function guided(
         scriptSteps([next.value], scenario.duration)[0]?.(world);
       }
       // Supervising each event of a class by itself would cost several times the run.
-      if (world.protocol.hasOpaqueState === true) takeSteps(world.protocol, step);
+      if (world.protocol.isClass === true) takeSteps(world.protocol, step);
       else step();
     }
     if (endsWithCheck) {

@@ -297,7 +297,7 @@ export class Story extends Teller implements RunObserver {
       byzantine.summary(),
       this.lost.retriesText(),
       // What the `submit` of a class returns reaches only the clients of a workload.
-      isOverview && world.protocol.hasOpaqueState !== true ? this.requests.unanswered() : null,
+      isOverview && world.protocol.isClass !== true ? this.requests.unanswered() : null,
       ...(isOverview ? clients.overview(world, byzantine.lyingPeriods) : [clients.total()]),
     ].filter((line) => line !== null);
     const areLogsShown = showsReplicas && world.protocol.summary === undefined && areLogsShort;

@@ -99,7 +99,7 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
       disk: {
         syncUs: Math.round(scenario.disk.sync_ms * 1000),
         ...(scenario.disk.synced_start && { hasSyncedStart: true }),
-        ...(protocol.hasOpaqueState && { syncsSingly: true }),
+        ...(protocol.isClass && { syncsSingly: true }),
       },
       ...(costMs !== undefined && { messageCostUs: Math.round(costMs * 1000) }),
       ...(plannedFaults(scenario).length > 0 && { randomFaultsUntilUs: randomFaultsEnd(scenario) }),

@@ -86,7 +86,7 @@ export class Attackers implements Opponents {
     this.driver = driver;
     this.nodes = [...world.nodes.keys()].filter((node) => world.isByzantine(node));
     this.seen = new SeenParts(world);
-    this.untried = world.protocol.hasOpaqueState ? new UntriedLies() : null;
+    this.untried = world.protocol.isCostlyToCopy ? new UntriedLies() : null;
     this.impersonates = driver.percent(LIE_PERCENT.impersonation);
     const { memory } = adversaryOf(world);
     for (const { from, payload } of memory.types.flatMap((type) => memory.ofType(type))) {

@@ -51,7 +51,7 @@ export class Driver extends Dice {
     super(seed);
     this.world = world;
     const hasAttackers = world.correctNodes.length < world.nodes.length;
-    this.hasLyingClass = hasAttackers && world.protocol.hasOpaqueState === true;
+    this.hasLyingClass = hasAttackers && world.protocol.isClass === true;
     this.lastEvent = world.eventIndex + events;
     this.untilUs = world.now + LONGEST_US;
   }
@@ -80,7 +80,7 @@ export class Driver extends Dice {
 
   private noteMessage(event: PendingEvent): void {
     this.onMessage?.(event);
-    if (this.isLying || this.world.protocol.hasOpaqueState !== true) return;
+    if (this.isLying || this.world.protocol.isClass !== true) return;
     const message = flattened(event.payload as Part);
     if (message !== this.truths.at(-1)?.message) this.truths.push({ from: event.from, message });
   }

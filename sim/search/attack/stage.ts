@@ -87,7 +87,7 @@ export class Stage {
   private timeOut(node: number): void {
     const { driver } = this;
     const timers = driver.timersOf(node);
-    if (driver.world.protocol.hasOpaqueState !== true) {
+    if (driver.world.protocol.isCostlyToCopy !== true) {
       driver.perform(timers.findLast((one) => this.startsEpoch(one, timers)) ?? timers.at(-1));
       return;
     }

@@ -9,7 +9,7 @@ export type Lie = Pick<LieFault, 'how' | 'message' | 'also' | 'lacks' | 'spoils'
 export function sendLie(driver: Driver, lie: Lie, from: number, to: number, message: Part): void {
   const { world } = driver;
   const mayRenew = ({ signer }: Signature): boolean => signer === world.nodeIds[from];
-  const draft = world.protocol.hasOpaqueState ? nested(message) : message;
+  const draft = world.protocol.isClass ? nested(message) : message;
   const said = signedForReceiver(world, { from, to, mayRenew }, draft);
   driver.inject({ kind: 'lie', ...lie, instead: said as Plain });
 }

@@ -68,8 +68,8 @@ export function playedInTime(
   world: World,
   hasCalmEnd: boolean,
 ): boolean {
-  const { hasOpaqueState, epochName } = world.protocol;
-  if (hasOpaqueState !== true || epochName !== 'view' || world.eventIndex >= 0) return false;
+  const { isClass, epochName } = world.protocol;
+  if (isClass !== true || epochName !== 'view' || world.eventIndex >= 0) return false;
   const profile = profileOf(context);
   const { events, isLong } = lengthOf(context, number, HORIZONS_WITHOUT_LIES);
   const driver = new Driver(world, context.seedOf(number) + 1, events);

@@ -47,8 +47,8 @@ class Explorer {
   constructor(context: SearchContext) {
     this.context = context;
     this.player = new Player(context);
-    const { hasOpaqueState } = context.copy(0, timed).protocol;
-    this.asksLeader = context.scope.probesReads === true && hasOpaqueState !== true;
+    const { isCostlyToCopy } = context.copy(0, timed).protocol;
+    this.asksLeader = context.scope.probesReads === true && isCostlyToCopy !== true;
   }
 
   /** The result is the future that fails, or the last. */

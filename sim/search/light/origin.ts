@@ -16,7 +16,7 @@ import type { Envelope, ScriptedCommand, Timer } from './plan.ts';
  */
 export function hasLightWorld({ protocol, config, nodes }: World, scope: Scope): boolean {
   const isAsynchronous = protocol.assumesSynchrony !== true && scope.faults === undefined;
-  if (protocol.hasOpaqueState === true || nodes.some(hasOwnMemory)) return false;
+  if (protocol.isCostlyToCopy === true || nodes.some(hasOwnMemory)) return false;
   const isBare = protocol.kernel === undefined && protocol.takeSteps === undefined;
   return isAsynchronous && isBare && config.pausable === undefined && config.startup === undefined;
 }

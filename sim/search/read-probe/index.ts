@@ -17,8 +17,8 @@ const CLASS_ONE_IN = 4;
 
 /** For a strategy whose runs are independent and untimed. */
 export function withReadProbe(runs: Runs, context: SearchContext): Runs {
-  const isClass = context.copy(0, timed).protocol.hasOpaqueState === true;
-  const probed = isClass ? probedAtEnd : probedOnSuspicion;
+  const { isCostlyToCopy } = context.copy(0, timed).protocol;
+  const probed = isCostlyToCopy === true ? probedAtEnd : probedOnSuspicion;
   return {
     ...runs,
     run(number, watch) {

@@ -177,7 +177,7 @@ export class Session {
   }
 
   get runsClass(): boolean {
-    return this.root?.protocol.hasOpaqueState === true;
+    return this.root?.protocol.isClass === true;
   }
 
   /**

@@ -87,7 +87,7 @@ function promisesLiveness({ scope }: SearchContext, { config, protocol }: World)
   const eventual = config.invariants.filter(isCheckedInPhase);
   if (eventual.length === 0) return false;
   // Besides the checks of its members, a class has only those that its test names.
-  if (protocol.hasOpaqueState === true || eventual.length === config.invariants.length) return true;
+  if (protocol.isClass === true || eventual.length === config.invariants.length) return true;
   return eventual.some((one) => needsWholePhase(one) || one.id === PROGRESS);
 }
 

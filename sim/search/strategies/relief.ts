@@ -76,7 +76,7 @@ export function playRelief(context: SearchContext, number: number, watch?: Watch
 
 /** A Paxos shows no leader at its start, but it has quorums or decisions. */
 export function mayHaveLeader(world: World): boolean {
-  const isDecidingClass = world.protocol.hasOpaqueState === true && showsDecisions(world);
+  const isDecidingClass = world.protocol.isClass === true && showsDecisions(world);
   return !isLeaderless(world) || decidesByQuorum(world) || isDecidingClass;
 }
 

@@ -20,7 +20,7 @@ export function fieldsOf({ protocol }: World, state: object, isUsers: boolean): 
   const all = Object.entries(state);
   // The other fields of a built-in protocol would mean nothing to a reader.
   const known = isUsers ? all : all.filter(([name]) => durable.includes(name));
-  const shown = Object.fromEntries(protocol.hasOpaqueState ? ofClass(known) : known);
+  const shown = Object.fromEntries(protocol.isClass ? ofClass(known) : known);
   const json = exactJson(own(shown));
   return json.length > LARGEST_STATE ? null : (JSON.parse(json) as Fields);
 }
@@ -39,7 +39,7 @@ export function fieldChanges(world: World, before: Fields, now: Fields): string[
   const { durable }: { durable: readonly string[] } = world.protocol;
   const names = [...new Set([...durable, ...Object.keys(before), ...Object.keys(now)])];
   // A class has chosen which fields it shows.
-  const hasTallies = durable.length > 0 && world.protocol.hasOpaqueState !== true;
+  const hasTallies = durable.length > 0 && world.protocol.isClass !== true;
   const isTally = (name: string): boolean =>
     hasTallies &&
     !durable.includes(name) &&
@@ -62,7 +62,7 @@ export function fieldChanges(world: World, before: Fields, now: Fields): string[
 
 /** Names the position of a class's decision, because a violation counts those from 1. */
 function positionText({ protocol }: World, [name, index]: Path): string {
-  const isDecision = protocol.hasOpaqueState === true && name === 'decisions';
+  const isDecision = protocol.isClass === true && name === 'decisions';
   return isDecision && typeof index === 'number' ? ` (position ${index + 1})` : '';
 }
 

@@ -51,7 +51,7 @@ export function readerOf(world: World, isUsers: boolean): Reader {
   const hasLog = states.some((state) => protocol.observe(state).log !== null);
   if (hasLog && (!isUsers || isRaft(world))) return serverReader(world);
   // The summary of a class lists all its fields, of which only those that change are news.
-  if (protocol.summary !== undefined && protocol.hasOpaqueState !== true) {
+  if (protocol.summary !== undefined && protocol.isClass !== true) {
     if (STORES.has(protocol.name)) return storeReader(world);
     return reader(
       world,
