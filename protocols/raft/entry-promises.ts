@@ -2,7 +2,7 @@
  * What Raft promises with given options. Safety depends only on `reads`. Progress needs the timing
  * of §5.6, and a server that lags must be able to catch up before the deadline of `raft/liveness`.
  */
-import { PROBE_US, PROBES } from '../../sim/faults/index.ts';
+import { PROBE_US, PROBES } from '../../sim/progress/index.ts';
 import type { ClusterFacts, StatedPromises } from '../../sim/scenario/index.ts';
 import { resolvedOptions } from './entry-options.ts';
 import { defaultElectionTimeouts } from './invariants/liveness.ts';

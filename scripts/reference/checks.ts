@@ -5,7 +5,11 @@ import { oneVote, termination, voting } from '../../invariants/index.ts';
 import { coreInvariants } from '../../sim/compiled/invariants.ts';
 import { handlersDoNotThrow, type Invariant } from '../../sim/engine/index.ts';
 import { WARNING_GROUP } from '../../sim/engine/warnings.ts';
-import { clusterDecides, decidesAfterLies, everyMemberDecides } from '../../sim/faults/index.ts';
+import {
+  clusterDecides,
+  decidesAfterLies,
+  everyMemberDecides,
+} from '../../sim/progress/members/monitor.ts';
 import { plainInvariants } from '../../sim/rules/index.ts';
 import { deterministic, ruleInvariant } from '../../sim/load/registry/state-machine/invariants.ts';
 import { confirmedWriteCommitted } from '../../sim/classes/confirmed-writes.ts';

@@ -1,3 +1,3 @@
 /** The public names of `schism/shrink`. */
-export { shrink, variantOf } from '../search/shrink/index.ts';
-export type { ShrinkRequest, Shrunk, Variant } from '../search/shrink/index.ts';
+export { shrink, variantOf } from '../shrink/steps/index.ts';
+export type { ShrinkRequest, Shrunk, Variant } from '../shrink/steps/index.ts';

@@ -3,7 +3,7 @@ import { anyRaft, everyNode, frozenAgreement, type Decisions } from '../../invar
 import { ifFieldsFit, replicaIn, sameDataOf } from '../../invariants/index.ts';
 import type { ServerObservation, VoteSource } from '../../invariants/index.ts';
 import type { Invariant, Monitor, WorldView } from '../engine/index.ts';
-import { clusterDecides, decidesAfterLies, everyMemberDecides } from '../faults/index.ts';
+import { clusterDecides, decidesAfterLies, everyMemberDecides } from '../progress/index.ts';
 import type { ClassCode } from './code.ts';
 import { confirmedWriteCommitted } from './confirmed-writes.ts';
 import { mistake } from './errors.ts';

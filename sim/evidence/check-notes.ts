@@ -2,7 +2,8 @@
 import { endingIn, endOf, faultsToCome, isAwaited, outcomesIn } from '../engine/index.ts';
 import { stallCheckOf, UnderSearch } from '../engine/index.ts';
 import type { CheckNote, World } from '../engine/index.ts';
-import { isMemberCheck, PROGRESS, progressOwed } from '../faults/index.ts';
+import { isMemberCheck, PROGRESS } from '../progress/index.ts';
+import { progressOwed } from '../faults/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 
 /** What the run has noted, and what its end shows. */

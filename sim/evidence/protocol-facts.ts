@@ -1,7 +1,7 @@
 /** What a run must show before a check counts as tested. */
 import { endingIn, isEventual, omitsDecisions, runFact } from '../engine/index.ts';
 import type { CheckNote, Invariant, Observation, RunFact, World } from '../engine/index.ts';
-import { isMemberCheck, needsWholePhase } from '../faults/index.ts';
+import { isMemberCheck, needsWholePhase } from '../progress/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 import { catalogue, invariants, RAFT_EARLY_WARNINGS } from '../load/registry/index.ts';
 import { isSometimesRule } from './goals.ts';

@@ -2,8 +2,8 @@
 import { countsOf, hasFact, namesIn, NODE_DOWN, recordsIn } from '../engine/index.ts';
 import { CHECK_CUT, ENDED_EARLY, IDLE_LAG, STALL_EXCUSED } from '../engine/index.ts';
 import type { Tally } from '../engine/index.ts';
-import { IDLE_PROGRESS, isMemberCheck, PROGRESS } from '../faults/index.ts';
-import { entriesOf, PROGRESS_AFTER_LIES, type FaultName } from '../faults/index.ts';
+import { IDLE_PROGRESS, isMemberCheck, PROGRESS, PROGRESS_AFTER_LIES } from '../progress/index.ts';
+import { entriesOf, type FaultName } from '../faults/index.ts';
 import { faultModelOf, USUAL_FAULTS, type Scenario } from '../scenario/index.ts';
 import { askedChecks, askedDecision, askedFor, askedUnlessUnlucky, type Asked } from './asked.ts';
 import { fewDecisionsGaps } from './class-activity.ts';

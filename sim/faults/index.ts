@@ -100,40 +100,17 @@ export {
   randomPartitions,
 } from './plan.ts';
 export type { PlanConfig, PlannedFault } from './plan.ts';
-export {
-  coreMakesProgress,
-  highestDecided,
-  showsDecisions,
-  coreProgressMonitor,
-} from './progress.ts';
-export { isProbe, lastProbeIn, probe, PROBE_US, PROBES, PROGRESS } from './progress.ts';
 export { groups } from './reach.ts';
 export { scheduleTimed, Timeline, withTimeline } from './timeline.ts';
 export { list, ms, verb } from './format.ts';
-export { needsWholePhase, wholePhaseUs } from './fault-free-phase.ts';
 export { FAST_CLOCK_PPM } from './hindrance.ts';
-export { clientsAreServed } from './clients-served.ts';
-export { excusesStall, LastingFaults } from './lasting-faults.ts';
 export { excuseIn, progressOwed } from './owed.ts';
 export { isSenderDown } from './within-bounds.ts';
-export { CLUSTER_PROGRESS, MEMBER_PROGRESS, PROGRESS_AFTER_LIES } from './members/checks.ts';
-export {
-  isClusterCheck,
-  isMemberCheck,
-  hasMemberCheck,
-  checksProgressAfterLies,
-} from './members/checks.ts';
-export { commandsFor, lastEventOfCheck, sendCommands, unitUs } from './members/commands.ts';
-export {
-  IDLE_PROGRESS,
-  idleDeadlineUs,
-  idlePatienceUs,
-  idleMembersCatchUp,
-} from './members/idle.ts';
-export { laggingMembers, referenceIn, unaskedIdleMonitor } from './members/idle.ts';
-export { fieldOf, hasLog } from './members/goal.ts';
-export { clusterDecides, decidesAfterLies } from './members/monitor.ts';
-export { everyMemberDecides } from './members/monitor.ts';
-export { stallSoFar } from './members/monitor.ts';
 export { sendsOf } from './effects/cut-broadcast.ts';
 export type { ExtraFault } from './model.ts';
+export { Rng } from './rng.ts';
+export { driftBoundOf, FAR_STEP_US } from './drift.ts';
+export { latestFault, type Excuse } from './hindrance.ts';
+export { isLeaderless, observe } from './nodes.ts';
+export { BEYOND_BOUNDS } from './performed.ts';
+export { isProbe, probe } from './probe.ts';

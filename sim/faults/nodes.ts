@@ -164,3 +164,9 @@ function minority(world: World): number[] {
 function allNodes(world: World): number[] {
   return world.nodes.map(({ index }) => index);
 }
+
+/** A protocol with a log has leaders, even if none is elected now. Down nodes are ignored. */
+export function isLeaderless({ nodes, protocol }: World): boolean {
+  const seen = nodes.flatMap(({ state }) => (state === null ? [] : protocol.observe(state)));
+  return seen.length > 0 && seen.every(({ leads, log }) => !leads && log === null);
+}

@@ -3,7 +3,7 @@ import { leftOf, noteRefusal, spend, type PendingEvent, type World } from '../en
 import { findMessage } from './effects/one-message.ts';
 import { decidersOf } from './electorate.ts';
 import type { Fault } from './fault.ts';
-import { isProbe } from './progress.ts';
+import { isProbe } from './probe.ts';
 
 /** Counts the fault, or returns false if the bounds do not allow it. */
 export function admit(world: World, fault: Fault): boolean {

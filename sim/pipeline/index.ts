@@ -1,5 +1,4 @@
 /** From a scenario to a shrunk, saved failure. Every entry point that searches calls this. */
-export { drive } from './interruptible.ts';
 export { checkingOnly, goingPast, pastWarnings, warningsIn } from './find/early-warnings.ts';
 export { firstWrongStep, followRun, followThrough } from './find/follow-through.ts';
 export { HarmSearch, type Player, type SeededRun } from './find/harm.ts';
@@ -7,28 +6,17 @@ export { flagsText, scenarioFlags } from './explain/flags-text.ts';
 export { boundsText } from './explain/bounds-text.ts';
 export { assertListed } from './verdict/listed.ts';
 export type { ExhaustTarget } from './find/exhaust.ts';
-export { failureOf, needsTime, shrinkRequestOf, type Failure } from './failure.ts';
+export { failureOf } from './failure.ts';
 export { extraRuns } from './find/extra-runs.ts';
 export { withFaultModel } from './find/fault-model.ts';
 export { find, improve } from './find/find.ts';
 export { openTrace, scenarioOfTrace } from './open-trace.ts';
-export { failureIn, violationOf } from './shrink/from-trace.ts';
+export { failureIn, violationOf } from './from-trace.ts';
 export { SearchTotals } from './find/totals.ts';
-export {
-  allowanceAfter,
-  budgetOfCandidates,
-  UNLIMITED,
-  type Allowance,
-} from './shrink/allowance.ts';
 export { Deadline } from './deadline.ts';
 export { countingCheck, timeLimitOf } from './time-limit.ts';
-export { limitsLateness } from './shrink/punctual.ts';
-export { confirmedNeeds } from './shrink/rare.ts';
-export { lengthOf, minimize, minimizeNow, type ShrunkFailure } from './shrink/minimize.ts';
-export { begin, Notes, type RecordedRun } from './save/event-labels.ts';
 export { recordFailure, replayRecorded } from './save/record.ts';
 export { recordWholeRun, withTimeline, type Recording } from './save/as-scenario.ts';
-export { reopen, sourceOf, type SubjectSource } from './find/reopen.ts';
 export { drawRunSeed, integerSeed } from './find/run-seeds.ts';
 export {
   checkPlace,
@@ -97,7 +85,6 @@ export {
   warningsText,
   whyInconclusive,
 } from './verdict/verdict-text.ts';
-export { variantWorld } from './shrink/variants.ts';
 export {
   MOST_FAILURES,
   testOptions,
@@ -141,7 +128,6 @@ export {
   warningInSearch,
 } from './save/warning-runs.ts';
 export { warningPlace, withWarningRuns, type WarningRun } from './save/warning-runs.ts';
-export { shrinkWarning, shrinkWarningNow } from './shrink/warning.ts';
 export { addLogToError, checkSearchable, withLog } from './save/inconclusive-log.ts';
 export { playToVerdict, type RepeatCause } from './ending/single-run.ts';
 export { exhaustWithGoals, type GoalsExhausted } from './witness/exhaust.ts';

@@ -9,7 +9,8 @@ import { failedRunOf } from './confirm/failed-run.ts';
 import { retesting } from './confirm/retest.ts';
 import { Deadline } from './deadline.ts';
 import { examineFinally } from './explain/harm.ts';
-import { failureOf, type Failure } from './failure.ts';
+import { failureOf } from './failure.ts';
+import type { Failure } from '../play/index.ts';
 import { asSearchedFor } from './find/behind-crash.ts';
 import { passingRuns } from './find/budget.ts';
 import { withFurtherFailures } from './find/distinct.ts';
@@ -23,7 +24,7 @@ import { addStory, removeFound, saveFound, type FoundTrace } from './save/save-f
 import { unfinished } from './save/place.ts';
 import { saveFailures, standalone, throwWithFiles, withEvidence } from './save/test-files.ts';
 import type { Explained } from './save/test-files.ts';
-import type { ShrunkFailure } from './shrink/minimize.ts';
+import type { ShrunkFailure } from '../shrink/index.ts';
 import type { Target } from './target.ts';
 import { testBudget, type Test, type TestListener, type TestResult } from './test.ts';
 import { testVerdict } from './verdict/test-verdict.ts';

@@ -1,6 +1,6 @@
 /** The target of a search: a scenario with its rules and fault model. */
 import { isEventual, nodeName, type Invariant } from '../engine/index.ts';
-import { isMemberCheck, needsWholePhase } from '../faults/index.ts';
+import { isMemberCheck, needsWholePhase } from '../progress/index.ts';
 import { recorderOf } from '../history/index.ts';
 import { tallyRun, wantsViolation } from '../evidence/index.ts';
 import type { Subject } from '../load/run/index.ts';
@@ -17,15 +17,14 @@ import {
   defaultPortfolio,
   defaultProbes,
   defaultScope,
-  driftBoundOf,
-  isLeaderless,
   portfolioFor,
   scopeFor,
   SWARM_US,
 } from '../search/index.ts';
+import { driftBoundOf, isLeaderless } from '../faults/index.ts';
 import type { Portfolio, Probe, Scope, Search } from '../search/index.ts';
 import { demandsOf, listsProgress } from './verdict/listed.ts';
-import { begin } from './save/event-labels.ts';
+import { begin } from '../play/index.ts';
 import { isLengthStated, outlivesSessions, probesReads, totalOutagesOf } from './find/deep-bugs.ts';
 import { extraFaultsOf } from './find/deep-bugs.ts';
 import { drawnRunSeeds } from './find/run-seeds.ts';
@@ -258,9 +257,4 @@ export function unsearchable(subject: Subject, seed: string): string[] {
 /** Whether the scenario expects a violation. */
 export function expectsViolation({ subject, seed }: Target): boolean {
   return wantsViolation(subject.prepare(seed).expectation);
-}
-
-/** Returns a function that runs pending `finally` checks. Callers await it when a run yields. */
-export function settlerOf({ catalogue, scenario }: Subject): () => Promise<void> | null {
-  return catalogue.protocols.get(scenario.protocol)?.settle ?? (() => null);
 }

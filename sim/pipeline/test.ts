@@ -12,7 +12,7 @@ import type { SearchTotals } from './find/totals.ts';
 import type { TestOptions } from './options.ts';
 import type { Place } from './save/place.ts';
 import type { SavedFailure } from './save/save.ts';
-import type { MinimizeOptions } from './shrink/minimize.ts';
+import type { MinimizeOptions } from '../shrink/index.ts';
 import type { Target } from './target.ts';
 import type { Verdict } from './verdict/verdict.ts';
 import type { Witness } from './witness/witness.ts';

@@ -2,7 +2,7 @@
 import type { Violation } from '../engine/index.ts';
 import { list } from '../faults/index.ts';
 import { noteText, number, quoted, table, type Style } from '../support/io/index.ts';
-import type { Shrunk } from '../search/shrink/index.ts';
+import type { Shrunk } from '../shrink/steps/index.ts';
 import { count, type FullStory } from './story/index.ts';
 import type { Trace } from '../trace/index.ts';
 import type { WrongStep } from './early-warning.ts';

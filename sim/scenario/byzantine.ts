@@ -1,5 +1,5 @@
 /** The Byzantine nodes of a scenario: the named ones, plus random ones up to a total of f. */
-import { PROGRESS_AFTER_LIES } from '../faults/index.ts';
+import { PROGRESS_AFTER_LIES } from '../progress/index.ts';
 import { isByzantineGroup } from '../support/values/index.ts';
 import type { TimelineEntryConfig } from './schema/faults.ts';
 import type { Located, Path } from './check/issues.ts';

@@ -1,5 +1,5 @@
 /** The keys that divide a run of programs into phases: `setup`, `ready`, `client` and others. */
-import { clientsAreServed } from '../faults/index.ts';
+import { clientsAreServed } from '../progress/index.ts';
 import type { Located } from './check/issues.ts';
 import { clientCount, isCommand, isFilePath, isServer, programConfig } from './schema/programs.ts';
 import type { ProgramConfig, ProgramsConfig } from './schema/programs.ts';

@@ -1,6 +1,6 @@
 /** Selects the invariants to check: the defaults, with `invariants` and without `skip`. */
 import { isEventual, type Invariant } from '../engine/index.ts';
-import { clientsAreServed, coreMakesProgress, idleMembersCatchUp } from '../faults/index.ts';
+import { clientsAreServed, coreMakesProgress, idleMembersCatchUp } from '../progress/index.ts';
 import type { Catalogue, ProtocolEntry, Wanted } from './catalogue.ts';
 import { knownFacts } from './prepare/facts.ts';
 import { EXACTLY_ONCE, promisesOf, type Promises } from './promises.ts';

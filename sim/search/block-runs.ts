@@ -3,7 +3,7 @@ import type { Played, Runs, SearchContext, SearchStrategy } from './search-strat
 import { phases, restarts } from './phases/index.ts';
 import { withReadProbe } from './read-probe/index.ts';
 import { crashPoints } from './strategies/crash-points.ts';
-import { beginRuns } from './progress/class-runs.ts';
+import { beginRuns } from './class-runs.ts';
 import { staleLeader } from './strategies/stale-leader.ts';
 import { phasesLiveness, stalls } from './strategies/stalls.ts';
 import { takeover } from './strategies/takeover.ts';

@@ -1,4 +1,5 @@
 /** The faults that an untimed strategy can choose from at each step. */
+import { isLeaderless } from '../faults/index.ts';
 import {
   leftOf,
   type TimerRecord,
@@ -316,10 +317,4 @@ export class ScopedBounds implements Bounds {
     while (rest-- > 0) node = this.leads.indexOf(true, node + 1);
     return node;
   }
-}
-
-/** A protocol with a log has leaders, even if none is elected now. Down nodes are ignored. */
-export function isLeaderless({ nodes, protocol }: World): boolean {
-  const seen = nodes.flatMap(({ state }) => (state === null ? [] : protocol.observe(state)));
-  return seen.length > 0 && seen.every(({ leads, log }) => !leads && log === null);
 }

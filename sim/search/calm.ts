@@ -1,8 +1,8 @@
 /** Events in the order of their times, without faults, while the nodes serve requests. */
 import { EventKind, takeSteps, type World } from '../engine/index.ts';
-import { highestDecided, resolveNodes } from '../faults/index.ts';
+import { highestDecided } from '../progress/index.ts';
+import { isLeaderless, resolveNodes } from '../faults/index.ts';
 import { recorderOf } from '../history/index.ts';
-import { isLeaderless } from './bounds.ts';
 
 /** A request that is still undecided after this time is followed by another. */
 const PATIENCE_US = 1_000_000;

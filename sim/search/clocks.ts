@@ -1,21 +1,10 @@
 /** Sets the clocks of a run wrong, as far as its protocol tolerates that. */
+import { driftBoundOf, FAR_STEP_US, type FaultModel } from '../faults/index.ts';
 import type { World } from '../engine/index.ts';
-import type { FaultModel } from '../faults/index.ts';
 import type { Rng } from './rng.ts';
 
 /** Few protocols compare the clocks of two nodes, so most runs leave them alone. */
 const SKEW_ONE_IN = 4;
-
-/** A world or its configuration. */
-type Leaning = Pick<World, 'protocol' | 'options'>;
-
-/**
- * The drift that a search may inject, in parts per million. Null if the protocol's safety does not
- * depend on clocks.
- */
-export function driftBoundOf({ protocol, options }: Leaning): number | null {
-  return protocol.driftBoundPpm?.(options) ?? null;
-}
 
 /** Makes each clock fast or slow by the full bound, through recorded faults. */
 export function driftClocks(world: World, rng: Rng, model?: FaultModel): void {
@@ -27,9 +16,6 @@ export function driftClocks(world: World, rng: Rng, model?: FaultModel): void {
     world.perform(world.scheduleFault(world.now, drift));
   }
 }
-
-/** Longer than any check of progress, so that no clock catches up with its earlier readings. */
-export const FAR_STEP_US = 60_000_000;
 
 /**
  * Sometimes starts all clocks below zero, if the protocol depends on clocks. Only the differences

@@ -16,7 +16,7 @@ import { defaultProbes, type Probe } from './probes.ts';
 import type { Scope } from './scope.ts';
 import { SHAPE_CYCLE } from './shapes.ts';
 import { StepNotes, TapeStrategy } from './record.ts';
-import { beginRuns } from './progress/class-runs.ts';
+import { beginRuns } from './class-runs.ts';
 
 /** What `explore` searches, and with which strategies. */
 export interface Search {

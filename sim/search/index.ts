@@ -6,9 +6,8 @@ export { needsMoreThanSeed } from './allotment.ts';
 export { Allotment, FIXED_RUNS, SCOUT_EVERY, strategiesOfSeed, strategyOf } from './allotment.ts';
 export { furtherRuns, runsWithFault, runsWithProgressCheck, wholeRuns, type Aim } from './aims.ts';
 export { attack } from './attack/index.ts';
-export { isLeaderless, ScopedBounds } from './bounds.ts';
+export { ScopedBounds } from './bounds.ts';
 export { Rng, entryAt } from './rng.ts';
-export { driftBoundOf } from './clocks.ts';
 export { explore, exploreBatch, merge, recordRun, runBatch, worldOf } from './explore.ts';
 export type { Account, Budget, Exploration, Found, IsWanted, Search } from './explore.ts';
 export {
@@ -28,8 +27,6 @@ export { defaultScope, faultless, scopeFor, type Scope } from './scope.ts';
 export { CrashPoints } from './strategies/crash-points.ts';
 export { crashes } from './strategies/crashes.ts';
 export { Follow } from './strategies/follow.ts';
-export { demandProgress } from './progress/check.ts';
-export { drawCore } from './progress/core.ts';
 export { livenessStrategy } from './strategies/stalls.ts';
 export { Pct } from './strategies/pct.ts';
 export { Pos } from './strategies/pos.ts';
@@ -52,7 +49,7 @@ export {
   firstSeedNear,
   SHAPE_CYCLE,
 } from './shapes.ts';
-export { beginRuns } from './progress/class-runs.ts';
+export { beginRuns } from './class-runs.ts';
 export { beginProbedRuns } from './block-runs.ts';
 export { LINEARIZABLE } from './read-probe/index.ts';
 export { LONG_OUTAGE_US } from './strategies/outage.ts';

@@ -3,7 +3,7 @@
  * too little where a decision takes many events. All runs together get no more events than without.
  */
 import { timed, type World } from '../engine/index.ts';
-import { isLeaderless } from './bounds.ts';
+import { isLeaderless } from '../faults/index.ts';
 import { playCalmly } from './calm.ts';
 import { Rng } from './rng.ts';
 import type { SearchContext } from './search-strategy.ts';

@@ -1,19 +1,15 @@
 /** The limits of one search run: its fault budgets and its length. */
+import type { ProgressScope } from '../progress/index.ts';
 import type { AnyMessage } from '../engine/index.ts';
-import type { ExtraFault, FaultModel, RequestFault } from '../faults/index.ts';
+import type { RequestFault } from '../faults/index.ts';
 import type { TimedFault, Topology } from '../faults/index.ts';
 
 /** Budgets of one run. */
-export interface Scope {
+export interface Scope extends ProgressScope {
   /** Events in a run. */
   readonly horizon: number;
   /** Some runs begin calmly or are longer, by what a decision costs; see `run-length.ts`. */
   readonly adaptsLength?: boolean;
-  readonly crashes: number;
-  /** Individually dropped messages. A message that is merely never delivered is free. */
-  readonly drops: number;
-  /** The scenario bounds the lost messages of running nodes, perhaps below `drops`. */
-  readonly hasFewLosses?: boolean;
   readonly duplicates: number;
   /** Partitions, one at a time: two sides, or all messages to or from one node. */
   readonly partitions: number;
@@ -27,10 +23,6 @@ export interface Scope {
   readonly requests: readonly RequestFault['command'][];
   /** A `put` is as likely as this many of the `requests` together. Default: 1. */
   readonly putWeight?: number;
-  /** The only faults that strategies may inject. Default: the fully asynchronous model. */
-  readonly faults?: FaultModel;
-  /** The kinds that the test asks for besides. */
-  readonly extraFaults?: readonly ExtraFault[];
   /** With it, timed strategies also draw the faults of replicated systems, such as a bridge. */
   readonly topology?: Topology;
   /** For `timelines`: the faults of a full-length run, if the scenario generates them itself. */
@@ -53,21 +45,10 @@ export interface Scope {
   readonly isWrite?: (message: AnyMessage) => boolean;
   /** Linearizable reads are promised, so a replaced leader is asked; see `read-probe/`. */
   readonly probesReads?: boolean;
-  /** Whether a fault-free phase also checks `liveness/core-makes-progress`. Default: true. */
-  readonly checksProgress?: boolean;
   /** Some runs of a class end with the commands of `liveness/every-member-decides` or the like. */
   readonly checksMembers?: boolean;
-  /**
-   * Some checks of progress go on with further requests. With `all`, they also make the demands
-   * that only Schism's own protocols promise to meet. Default: no further requests.
-   */
-  readonly furtherDemands?: 'requests' | 'all';
-  /** No code or rule of a user runs, so the run may have any condition that ours tolerates. */
-  readonly isBuiltIn?: boolean;
   /** A violation after a lie from another run counts, even if the class may sign by itself. */
   readonly trustsBorrowedLies?: boolean;
-  /** Some checks compare idle members with their leader, although the test has not asked. */
-  readonly warnsOfIdleLag?: boolean;
 }
 
 export const defaultScope: Scope = Object.freeze({
@@ -108,8 +89,3 @@ export const faultless: Scope = Object.freeze({
   partitions: 0,
   lies: 0,
 });
-
-/** Whether only a built-in protocol that promises progress runs, with its own checks. */
-export function hasOnlyOurCode({ furtherDemands }: Scope): boolean {
-  return furtherDemands === 'all';
-}

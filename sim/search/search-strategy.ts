@@ -2,7 +2,8 @@
 import { Choices, finish, mix, mixString, run as runWorld, timed } from '../engine/index.ts';
 import { NotSimulatedError, UnderSearch } from '../engine/index.ts';
 import type { Director, RunResult, Strategy, Violation, World } from '../engine/index.ts';
-import { combine, decidersOf, hasRandomLiars, LastingFaults } from '../faults/index.ts';
+import { combine, decidersOf, hasRandomLiars } from '../faults/index.ts';
+import { LastingFaults } from '../progress/index.ts';
 import type { TimedFault } from '../faults/index.ts';
 import { ScopedBounds } from './bounds.ts';
 import { Rng } from './rng.ts';

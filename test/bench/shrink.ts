@@ -13,7 +13,7 @@ import {
   worldsOf,
   type Shrunk,
   type ShrinkRequest,
-} from '../../sim/search/shrink/index.ts';
+} from '../../sim/shrink/steps/index.ts';
 import { referenceWeights, findViolation, type WalkOptions } from '../helpers/random-schedule.ts';
 import { raftWorld, scriptOptions, type RaftWorld } from '../helpers/worlds/raft.ts';
 import { median as medianOfAll } from './bugs/measure.ts';

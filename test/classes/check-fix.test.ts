@@ -1,7 +1,7 @@
 /** `replay --lenient` passes a right fix of a class, and no wrong one. */
 import { writeFileSync } from 'node:fs';
 import { expect } from 'vitest';
-import { WAITS } from '../../sim/faults/members/commands.ts';
+import { WAITS } from '../../sim/progress/members/commands.ts';
 import { cli } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
 import { classProject } from './project.ts';

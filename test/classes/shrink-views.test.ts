@@ -1,8 +1,8 @@
 /** The failure of a class whose leaders take turns shrinks to the views that it needs. */
 import { expect, test } from 'vitest';
 import { EventKind } from '../../sim/engine/index.ts';
-import type { Move } from '../../sim/search/shrink/move.ts';
-import { Translation } from '../../sim/search/shrink/translation.ts';
+import type { Move } from '../../sim/shrink/steps/move.ts';
+import { Translation } from '../../sim/shrink/steps/translation.ts';
 import { cli } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
 import { classProject } from './project.ts';

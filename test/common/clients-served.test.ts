@@ -1,6 +1,6 @@
 /** `liveness/clients-are-served` accuses a client that stalls, and no other. */
 import { expect, test } from 'vitest';
-import { clientsAreServed } from '../../sim/faults/index.ts';
+import { clientsAreServed } from '../../sim/progress/monitors/clients-served.ts';
 import { catalogue, mutants, mutantScenario } from '../../sim/load/registry/index.ts';
 import { subject } from '../../sim/load/run/index.ts';
 import type { MutantEntry, ProtocolEntry } from '../../sim/scenario/index.ts';

@@ -1,6 +1,7 @@
 /** Compares the results of a run with what its protocol promises. */
 import { handlersDoNotThrow, type Violation, type World } from '../../sim/engine/index.ts';
-import { clientsAreServed, PROGRESS } from '../../sim/faults/index.ts';
+import { clientsAreServed } from '../../sim/progress/monitors/clients-served.ts';
+import { PROGRESS } from '../../sim/progress/monitors/core-progress.ts';
 import { perSubject, type Subject } from '../../sim/load/run/index.ts';
 import { factsOf, promisesOf, type ProtocolEntry } from '../../sim/scenario/index.ts';
 import { hasCommonClient, type Promises, type Scenario } from '../../sim/scenario/index.ts';

@@ -1,6 +1,7 @@
 /** Draws scenarios of a built-in protocol, and the command that tests each. */
 import * as fc from 'fast-check';
-import { clientsAreServed, PROGRESS } from '../../sim/faults/index.ts';
+import { clientsAreServed } from '../../sim/progress/monitors/clients-served.ts';
+import { PROGRESS } from '../../sim/progress/monitors/core-progress.ts';
 import { completed } from '../../sim/load/run/complete.ts';
 import { readSubject, type Subject } from '../../sim/load/run/index.ts';
 import { catalogue as builtIn, withEntry } from '../../sim/load/registry/index.ts';

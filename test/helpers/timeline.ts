@@ -1,7 +1,8 @@
 /** Judges stored faults as a search judges drawn ones, so that a test of a check pins no seed. */
 import type { Fault, TimedFault } from '../../sim/faults/index.ts';
 import type { Subject } from '../../sim/load/run/index.ts';
-import { searchFor, settlerOf } from '../../sim/pipeline/target.ts';
+import { searchFor } from '../../sim/pipeline/target.ts';
+import { settlerOf } from '../../sim/load/run/subject.ts';
 import { runBatch, type Exploration } from '../../sim/search/index.ts';
 
 /** One run, with the further ones by which a check confirms or excuses a failure. */

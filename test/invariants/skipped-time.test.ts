@@ -2,7 +2,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect } from 'vitest';
-import { CLUSTER_PROGRESS, PROGRESS } from '../../sim/faults/index.ts';
+import { CLUSTER_PROGRESS } from '../../sim/progress/members/checks.ts';
+import { PROGRESS } from '../../sim/progress/monitors/core-progress.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
 

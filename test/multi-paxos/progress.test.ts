@@ -1,6 +1,8 @@
 /** When liveness applies, and that progress is then made in time. */
 import { expect, test } from 'vitest';
-import { Rng, demandProgress, drawCore } from '../../sim/search/index.ts';
+import { Rng } from '../../sim/search/index.ts';
+import { demandProgress } from '../../sim/progress/check.ts';
+import { drawCore } from '../../sim/progress/core.ts';
 import { runText } from '../helpers/scenario-run.ts';
 import { slow } from '../helpers/slow.ts';
 import { scripted, stateOf, violated } from './scripts.ts';

@@ -1,7 +1,8 @@
 /** PBFT with Byzantine nodes and bad networks. A search finds the effects of collusion. */
 import { describe, expect } from 'vitest';
 import { run, timed, World } from '../../sim/engine/index.ts';
-import { failureOf, searchOf, shrinkRequestOf } from '../../sim/pipeline/index.ts';
+import { failureOf, searchOf } from '../../sim/pipeline/index.ts';
+import { shrinkRequestOf } from '../../sim/shrink/request.ts';
 import { subjectOf } from '../../sim/load/run/subject.ts';
 import { mutantScenario } from '../../sim/load/registry/mutant-scenarios.ts';
 import { catalogue, mutants } from '../../sim/load/registry/catalogue.ts';
@@ -9,7 +10,7 @@ import { loadScenario, prepare } from '../../sim/scenario/index.ts';
 import type { MutantEntry, ProtocolEntry } from '../../sim/scenario/index.ts';
 import { writeYaml } from '../../sim/scenario/write/yaml.ts';
 import { explore, only, swarm } from '../../sim/search/index.ts';
-import { shrink } from '../../sim/search/shrink/index.ts';
+import { shrink } from '../../sim/shrink/steps/index.ts';
 import { amount } from '../helpers/amount.ts';
 import { slow } from '../helpers/slow.ts';
 

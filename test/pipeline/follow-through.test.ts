@@ -4,14 +4,10 @@ import { paperRules, pbft } from '../../protocols/pbft/api.ts';
 import { earlyWarning } from '../../invariants/early-warning.ts';
 import type { World } from '../../sim/engine/index.ts';
 import { subject } from '../../sim/load/run/index.ts';
-import {
-  failureOf,
-  find,
-  search,
-  shrinkRequestOf,
-  type Failure,
-} from '../../sim/pipeline/index.ts';
-import { asLivenessFailure } from '../../sim/pipeline/shrink/liveness.ts';
+import { failureOf, find, search } from '../../sim/pipeline/index.ts';
+import { shrinkRequestOf } from '../../sim/shrink/request.ts';
+import type { Failure } from '../../sim/play/run.ts';
+import { asLivenessFailure } from '../../sim/shrink/liveness.ts';
 import { recordFailure } from '../../sim/pipeline/save/record.ts';
 import * as ledger from '../bench/held-out/ledger.ts';
 import { slow } from '../helpers/slow.ts';

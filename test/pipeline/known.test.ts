@@ -9,7 +9,7 @@ import { Findings, goneFindings, noveltyOf } from '../../sim/frontends/campaign/
 import { mayHaveSameShape } from '../../sim/pipeline/find/grouping.ts';
 import type { Verdict } from '../../sim/pipeline/index.ts';
 import { writeYaml } from '../../sim/scenario/index.ts';
-import type { Shrunk } from '../../sim/search/shrink/index.ts';
+import type { Shrunk } from '../../sim/shrink/steps/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
 import { called, command, lastJson } from './table/results.ts';

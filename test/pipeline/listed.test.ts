@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { PROGRESS } from '../../sim/faults/index.ts';
+import { PROGRESS } from '../../sim/progress/monitors/core-progress.ts';
 import { subject } from '../../sim/load/run/index.ts';
 import { assertListed, searchFor } from '../../sim/pipeline/index.ts';
 import { explore } from '../../sim/search/index.ts';

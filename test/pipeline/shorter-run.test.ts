@@ -3,7 +3,8 @@ import { subject } from 'schism/property';
 import { expect } from 'vitest';
 import { leaderless } from '../../protocols/common/index.ts';
 import type { Protocol } from '../../sim/engine/index.ts';
-import { find, lengthOf, type ShrunkFailure } from '../../sim/pipeline/index.ts';
+import { find } from '../../sim/pipeline/index.ts';
+import { lengthOf, type ShrunkFailure } from '../../sim/shrink/minimize.ts';
 import { slow } from '../helpers/slow.ts';
 
 /** It throws after a random number of ticks, so no shrink can remove one. */

@@ -4,8 +4,9 @@ import { join } from 'node:path';
 import { assert, describe, expect, test } from 'vitest';
 import { timed, World } from '../../sim/engine/index.ts';
 import { plainStyle } from '../../sim/support/io/index.ts';
-import { failureIn, lengthOf, minimize, recordWholeRun, save } from '../../sim/pipeline/index.ts';
-import type { Failure } from '../../sim/pipeline/index.ts';
+import { failureIn, recordWholeRun, save } from '../../sim/pipeline/index.ts';
+import { lengthOf, minimize } from '../../sim/shrink/minimize.ts';
+import type { Failure } from '../../sim/play/run.ts';
 import { catalogue } from '../../sim/load/registry/index.ts';
 import {
   causeText,
@@ -16,7 +17,7 @@ import {
   toldStory,
 } from '../../sim/report/index.ts';
 import { openScenario, subjectOf, type Subject } from '../../sim/load/run/index.ts';
-import { recordSteps } from '../../sim/search/shrink/index.ts';
+import { recordSteps } from '../../sim/shrink/steps/index.ts';
 import { followSteps, runScenario, stepOf } from '../../sim/trace/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 import { failuresText } from '../../sim/pipeline/index.ts';

@@ -9,7 +9,7 @@ import { plugin, schedules } from '../../sim/frontends/property/index.ts';
 import { decisionFacts, protocolNotes } from '../../sim/evidence/protocol-facts.ts';
 import { areEndedByKnown } from '../../sim/evidence/index.ts';
 import { subject } from '../../sim/load/run/index.ts';
-import { spareMonitorsOfAllNodes } from '../../sim/search/progress/bare-quorum.ts';
+import { spareMonitorsOfAllNodes } from '../../sim/progress/bare-quorum.ts';
 import { plainStyle } from '../../sim/support/io/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 import { place, stage } from '../engine/stage.ts';

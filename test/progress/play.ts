@@ -5,7 +5,7 @@ import { run, runPrefix, timed, World, type Tally } from '../../sim/engine/index
 import { tallyRun } from '../../sim/evidence/index.ts';
 import { runsByCheck, untestedIn } from '../../sim/evidence/outcomes.ts';
 import { progressWarnings } from '../../sim/evidence/progress.ts';
-import { PROGRESS } from '../../sim/faults/index.ts';
+import { PROGRESS } from '../../sim/progress/monitors/core-progress.ts';
 import { catalogueFor } from '../../sim/load/registry/index.ts';
 import { changed, subjectOf, type Subject } from '../../sim/load/run/subject.ts';
 import { searchFor } from '../../sim/pipeline/target.ts';

@@ -1,6 +1,6 @@
 /** One row for each check of progress: a scenario in which it decides, and how that stalls. */
 import { fileURLToPath } from 'node:url';
-import { WAITS } from '../../sim/faults/members/commands.ts';
+import { WAITS } from '../../sim/progress/members/commands.ts';
 
 export interface Row {
   /** Keys of its scenario. `protocol` is a built-in one, or `./own.mjs` with `source`. */

@@ -1,7 +1,7 @@
 /** Every check of progress, against stalls and against a right protocol. All use seed 1. */
 import { describe, expect, test } from 'vitest';
 import { isEventual } from '../../sim/engine/index.ts';
-import * as memberChecks from '../../sim/faults/members/checks.ts';
+import * as memberChecks from '../../sim/progress/members/checks.ts';
 import { invariants } from '../../sim/load/registry/index.ts';
 import { slow } from '../helpers/slow.ts';
 import type { Flaw } from './broken.ts';

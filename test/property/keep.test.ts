@@ -1,11 +1,11 @@
 /** What is kept of a violating run. */
 import { expect, test } from 'vitest';
 import { timed, World } from '../../sim/engine/index.ts';
-import { shrinkRequestOf } from '../../sim/pipeline/index.ts';
+import { shrinkRequestOf } from '../../sim/shrink/request.ts';
 import { recordFailure } from '../../sim/pipeline/save/record.ts';
-import { begin } from '../../sim/pipeline/save/event-labels.ts';
+import { begin } from '../../sim/play/begin.ts';
 import { subject } from '../../sim/load/run/subject.ts';
-import { scheduleOf } from '../../sim/search/shrink/index.ts';
+import { scheduleOf } from '../../sim/shrink/steps/index.ts';
 
 const halves = { protocol: 'raft', disk: { sync_ms: 0 }, mutants: ['quorum-half'] };
 

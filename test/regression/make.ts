@@ -1,14 +1,16 @@
 /** Makes regression traces: finds violations of each mutant, shrinks them, keeps the shortest. */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { failureOf, searchOf, shrinkRequestOf, type Failure } from '../../sim/pipeline/index.ts';
+import { failureOf, searchOf } from '../../sim/pipeline/index.ts';
+import { shrinkRequestOf } from '../../sim/shrink/request.ts';
+import type { Failure } from '../../sim/play/run.ts';
 import { recordAsScenario, recordWholeRun } from '../../sim/pipeline/save/as-scenario.ts';
 import type { Recording } from '../../sim/pipeline/save/as-scenario.ts';
-import { begin } from '../../sim/pipeline/save/event-labels.ts';
+import { begin } from '../../sim/play/begin.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { subjectOf, type Subject } from '../../sim/load/run/subject.ts';
 import { editScenario } from '../../sim/scenario/index.ts';
 import { explore } from '../../sim/search/index.ts';
-import { recordSteps, shrink, storyText, type Shrunk } from '../../sim/search/shrink/index.ts';
+import { recordSteps, shrink, storyText, type Shrunk } from '../../sim/shrink/steps/index.ts';
 import { packageVersion } from '../../sim/support/package/index.ts';
 import { readTrace } from '../../sim/trace/index.ts';
 import { cases, folderOf, safetyOf, scripted, searched, type Case } from './cases.ts';

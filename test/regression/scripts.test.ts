@@ -1,7 +1,7 @@
 /** Each mutant's script violates the named invariant at its last step, and only with the mutant. */
 import { describe, expect, test } from 'vitest';
 import { World, timed } from '../../sim/engine/index.ts';
-import { begin } from '../../sim/pipeline/save/event-labels.ts';
+import { begin } from '../../sim/play/begin.ts';
 import type { Subject } from '../../sim/load/run/subject.ts';
 import { followSteps } from '../../sim/trace/index.ts';
 import { cases, scripted, withoutMutant } from './cases.ts';

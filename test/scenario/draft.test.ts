@@ -2,7 +2,7 @@
 import * as fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { changed, subject, tryChanged, withFields } from '../../sim/load/run/index.ts';
-import { sourceOf } from '../../sim/pipeline/index.ts';
+import { sourceOf } from '../../sim/load/run/reopen.ts';
 import { Draft, removing, setting } from '../../sim/scenario/index.ts';
 import { slow } from '../helpers/slow.ts';
 

@@ -5,9 +5,10 @@ import { expect, test } from 'vitest';
 import { openScenario } from '../../sim/load/run/index.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { ChoiceClass, Choices, timed, valueOf, type Enabled } from '../../sim/engine/index.ts';
-import { failureOf, searchOf, shrinkRequestOf } from '../../sim/pipeline/index.ts';
+import { failureOf, searchOf } from '../../sim/pipeline/index.ts';
+import { shrinkRequestOf } from '../../sim/shrink/request.ts';
 import { subjectOf } from '../../sim/load/run/subject.ts';
-import { shrink } from '../../sim/search/shrink/index.ts';
+import { shrink } from '../../sim/shrink/steps/index.ts';
 import {
   defaultPortfolio,
   explore,

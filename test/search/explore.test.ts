@@ -3,23 +3,23 @@ import { describe, expect, test } from 'vitest';
 import type { RaftState } from '../../protocols/raft/state.ts';
 import { eventIdentity } from '../../sim/engine/index.ts';
 import {
-  RandomWalk,
-  strategyOf,
   BLOCK,
   defaultPortfolio,
-  demandProgress,
   explore,
   exploreBatch,
   livenessStrategy,
   merge,
   only,
   portfolioFor,
+  RandomWalk,
+  strategyOf,
   swarm,
   worldOf,
-  type SearchStrategy,
   type Found,
   type Search,
+  type SearchStrategy,
 } from '../../sim/search/index.ts';
+import { demandProgress } from '../../sim/progress/check.ts';
 import { rounds, swarmWalks } from '../../sim/search/strategies/untimed.ts';
 import { followSteps } from '../../sim/trace/index.ts';
 import { amount } from '../helpers/amount.ts';

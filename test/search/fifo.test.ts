@@ -5,7 +5,7 @@ import type { Invariant, Protocol } from '../../sim/engine/index.ts';
 import { failureOf, searchOf } from '../../sim/pipeline/index.ts';
 import { subject, type Subject, type SubjectInput } from '../../sim/load/run/subject.ts';
 import { arms, explore, only, randomWalk, SearchContext } from '../../sim/search/index.ts';
-import { scheduleOf, shrink, variantOf, worldsOf } from '../../sim/search/shrink/index.ts';
+import { scheduleOf, shrink, variantOf, worldsOf } from '../../sim/shrink/steps/index.ts';
 import { amount } from '../helpers/amount.ts';
 import { slow } from '../helpers/slow.ts';
 

@@ -1,14 +1,15 @@
 /** The `futures` strategy: which searches get it, what it finds, and how its runs repeat. */
 import { assert, expect, test } from 'vitest';
 import { subject } from '../../sim/api/property.ts';
-import { failureOf, searchFor, shrinkRequestOf } from '../../sim/pipeline/index.ts';
+import { failureOf, searchFor } from '../../sim/pipeline/index.ts';
+import { shrinkRequestOf } from '../../sim/shrink/request.ts';
 import { recordAsScenario } from '../../sim/pipeline/save/as-scenario.ts';
 import { factsOf } from '../../sim/search/futures/facts.ts';
 import { futures } from '../../sim/search/futures/index.ts';
 import { Player } from '../../sim/search/futures/player.ts';
 import { Store } from '../../sim/search/futures/store.ts';
 import { BLOCK, explore, exploreBatch, Rng, SearchContext } from '../../sim/search/index.ts';
-import { shrink } from '../../sim/search/shrink/index.ts';
+import { shrink } from '../../sim/shrink/steps/index.ts';
 import { amount } from '../helpers/amount.ts';
 import { slow } from '../helpers/slow.ts';
 

@@ -4,21 +4,21 @@ import { describe, expect, test } from 'vitest';
 import { ChoiceClass, EventKind, type Enabled, type Strategy } from '../../sim/engine/index.ts';
 import {
   abstractState,
-  Rng,
-  drawCore,
   entryAt,
   Follow,
-  SearchContext,
   ordinaryWeights,
   Pct,
   Pos,
   Quorums,
   RandomWalk,
+  Rng,
   Rounds,
+  SearchContext,
   swarmPlan,
   TapeStrategy,
   weighted,
 } from '../../sim/search/index.ts';
+import { drawCore } from '../../sim/progress/core.ts';
 import { raftSearch } from '../helpers/raft-search.ts';
 import { slow } from '../helpers/slow.ts';
 

@@ -1,9 +1,10 @@
 /** An entry of a log goes only together with its copies and their replies. */
 import { readFileSync } from 'node:fs';
 import { assert, expect } from 'vitest';
-import { failureIn, recordWholeRun, shrinkRequestOf } from '../../sim/pipeline/index.ts';
+import { failureIn, recordWholeRun } from '../../sim/pipeline/index.ts';
+import { shrinkRequestOf } from '../../sim/shrink/request.ts';
 import { subject } from '../../sim/load/run/index.ts';
-import { shrink } from '../../sim/search/shrink/index.ts';
+import { shrink } from '../../sim/shrink/steps/index.ts';
 import { slow } from '../helpers/slow.ts';
 
 slow('requests that have no part in a violation are removed', async () => {

@@ -3,7 +3,7 @@ import { expect } from 'vitest';
 import { Choices, eventIdentity, EventKind, run, World } from '../../sim/engine/index.ts';
 import type { FaultAction } from '../../sim/engine/index.ts';
 import { defaultScope, RandomWalk, ScopedBounds } from '../../sim/search/index.ts';
-import { shrink, variantOf, worldsOf, type ShrinkRequest } from '../../sim/search/shrink/index.ts';
+import { shrink, variantOf, worldsOf, type ShrinkRequest } from '../../sim/shrink/steps/index.ts';
 import { countOlderTwins } from '../../sim/trace/find.ts';
 import type { Step } from '../../sim/trace/index.ts';
 import { amount } from '../helpers/amount.ts';

@@ -1,7 +1,7 @@
 /** How a shrink saves work: short waits for a stall, and passes that give way. */
 import { expect, test } from 'vitest';
 import { eventIdentity, type Violation, type World } from '../../sim/engine/index.ts';
-import { shrink, variantOf, worldsOf, type ShrinkRequest } from '../../sim/search/shrink/index.ts';
+import { shrink, variantOf, worldsOf, type ShrinkRequest } from '../../sim/shrink/steps/index.ts';
 import { echoWorld } from '../helpers/worlds/echo.ts';
 
 const violation = { invariant: 'any', key: 'any', message: '', facts: [] } as unknown as Violation;

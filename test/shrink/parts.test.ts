@@ -1,22 +1,22 @@
 /** The pieces of the shrinker that choose candidates, on short lists with a plain answer. */
 import { expect, test } from 'vitest';
 import { EventKind, type Violation, type World } from '../../sim/engine/index.ts';
-import { rangesToRemove } from '../../sim/search/shrink/delta.ts';
-import { fewer } from '../../sim/search/shrink/fewer.ts';
-import { isSameKind } from '../../sim/search/shrink/index.ts';
-import type { Move } from '../../sim/search/shrink/move.ts';
-import { eachExchange, eachValue } from '../../sim/search/shrink/passes/carried.ts';
-import { eachFault, faultPairs } from '../../sim/search/shrink/passes/faults.ts';
-import { smallerLies } from '../../sim/search/shrink/passes/lies.ts';
-import { eachNode } from '../../sim/search/shrink/passes/nodes.ts';
-import { eachClient, eachOperation } from '../../sim/search/shrink/passes/operations.ts';
-import { rebuildFromPhases } from '../../sim/search/shrink/passes/phases.ts';
-import { plainRequests } from '../../sim/search/shrink/passes/requests.ts';
-import { eachTerm } from '../../sim/search/shrink/passes/terms.ts';
-import { simplifyValues } from '../../sim/search/shrink/passes/values.ts';
-import { withoutNodes } from '../../sim/search/shrink/rename.ts';
-import type { Session } from '../../sim/search/shrink/session.ts';
-import { simplerVariants, type Variant } from '../../sim/search/shrink/variant.ts';
+import { rangesToRemove } from '../../sim/shrink/steps/delta.ts';
+import { fewer } from '../../sim/shrink/steps/fewer.ts';
+import { isSameKind } from '../../sim/shrink/steps/index.ts';
+import type { Move } from '../../sim/shrink/steps/move.ts';
+import { eachExchange, eachValue } from '../../sim/shrink/steps/passes/carried.ts';
+import { eachFault, faultPairs } from '../../sim/shrink/steps/passes/faults.ts';
+import { smallerLies } from '../../sim/shrink/steps/passes/lies.ts';
+import { eachNode } from '../../sim/shrink/steps/passes/nodes.ts';
+import { eachClient, eachOperation } from '../../sim/shrink/steps/passes/operations.ts';
+import { rebuildFromPhases } from '../../sim/shrink/steps/passes/phases.ts';
+import { plainRequests } from '../../sim/shrink/steps/passes/requests.ts';
+import { eachTerm } from '../../sim/shrink/steps/passes/terms.ts';
+import { simplifyValues } from '../../sim/shrink/steps/passes/values.ts';
+import { withoutNodes } from '../../sim/shrink/steps/rename.ts';
+import type { Session } from '../../sim/shrink/steps/session.ts';
+import { simplerVariants, type Variant } from '../../sim/shrink/steps/variant.ts';
 import { raftWorld } from '../helpers/worlds/raft.ts';
 import { property, range } from '../models/property.ts';
 

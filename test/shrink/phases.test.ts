@@ -4,7 +4,7 @@ import type { MultiPaxosState } from '../../protocols/multi-paxos/state.ts';
 import { run, timed, World, type Invariant, type Monitor } from '../../sim/engine/index.ts';
 import { subject } from '../../sim/load/run/index.ts';
 import { StepNotes } from '../../sim/search/index.ts';
-import { shrink, worldsOf } from '../../sim/search/shrink/index.ts';
+import { shrink, worldsOf } from '../../sim/shrink/steps/index.ts';
 import { slow } from '../helpers/slow.ts';
 import { requestFor } from './runs.ts';
 

@@ -2,7 +2,8 @@
 import { assert, expect, test } from 'vitest';
 import { catalogue } from '../../sim/load/registry/index.ts';
 import { openAsWritten } from '../../sim/load/run/index.ts';
-import { failureOf, minimize, recordFailure, searchOf } from '../../sim/pipeline/index.ts';
+import { failureOf, recordFailure, searchOf } from '../../sim/pipeline/index.ts';
+import { minimize } from '../../sim/shrink/minimize.ts';
 import { explore } from '../../sim/search/index.ts';
 import { readTrace, runScenario } from '../../sim/trace/index.ts';
 import { slow } from '../helpers/slow.ts';

@@ -6,7 +6,7 @@ import { mutants, scriptScenario } from '../../sim/load/registry/index.ts';
 import { subject, type SubjectInput } from '../../sim/load/run/index.ts';
 import { Story } from '../../sim/report/story/index.ts';
 import { StepNotes } from '../../sim/search/index.ts';
-import { shrink } from '../../sim/search/shrink/index.ts';
+import { shrink } from '../../sim/shrink/steps/index.ts';
 import { runScenario } from '../../sim/trace/index.ts';
 import { slow } from '../helpers/slow.ts';
 import { requestFor } from './runs.ts';

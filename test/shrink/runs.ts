@@ -1,6 +1,6 @@
 /** Violating runs of Raft's mutants for the tests of shrinking, each from a stated seed. */
 import type { WorldConfig } from '../../sim/engine/index.ts';
-import { variantOf, worldsOf, type ShrinkRequest } from '../../sim/search/shrink/index.ts';
+import { variantOf, worldsOf, type ShrinkRequest } from '../../sim/shrink/steps/index.ts';
 import { raftMutants } from '../../protocols/raft/mutants/index.ts';
 import { findViolation, type WalkOptions } from '../helpers/random-schedule.ts';
 import { raftWorld, type RaftWorld } from '../helpers/worlds/raft.ts';

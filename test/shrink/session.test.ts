@@ -1,10 +1,10 @@
 /** The snapshots of a long shrink against plain replays, and its reasons for steps. */
 import { expect, test } from 'vitest';
 import { fingerprintText, type Violation, type World } from '../../sim/engine/index.ts';
-import { storyText, variantOf, worldsOf, type Shrunk } from '../../sim/search/shrink/index.ts';
-import { moveOf, type Move } from '../../sim/search/shrink/move.ts';
-import { Session } from '../../sim/search/shrink/session.ts';
-import { whyNeeded, type Need } from '../../sim/search/shrink/why.ts';
+import { storyText, variantOf, worldsOf, type Shrunk } from '../../sim/shrink/steps/index.ts';
+import { moveOf, type Move } from '../../sim/shrink/steps/move.ts';
+import { Session } from '../../sim/shrink/steps/session.ts';
+import { whyNeeded, type Need } from '../../sim/shrink/steps/why.ts';
 import { echoWorld, stateOf } from '../helpers/worlds/echo.ts';
 import { property, range } from '../models/property.ts';
 

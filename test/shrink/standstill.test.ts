@@ -2,16 +2,13 @@
 import { readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { PROGRESS } from '../../sim/faults/index.ts';
+import { PROGRESS } from '../../sim/progress/monitors/core-progress.ts';
 import { failureIn, failureOf, recordFailure, recordWholeRun } from '../../sim/pipeline/index.ts';
-import {
-  begin,
-  minimizeNow,
-  search,
-  type Failure,
-  type Recording,
-} from '../../sim/pipeline/index.ts';
-import { asLivenessFailure } from '../../sim/pipeline/shrink/liveness.ts';
+import { begin } from '../../sim/play/begin.ts';
+import { minimizeNow } from '../../sim/shrink/minimize.ts';
+import { search, type Recording } from '../../sim/pipeline/index.ts';
+import type { Failure } from '../../sim/play/run.ts';
+import { asLivenessFailure } from '../../sim/shrink/liveness.ts';
 import { schedules } from '../../sim/frontends/property/index.ts';
 import { subject, subjectOf, type Subject, type SubjectInput } from '../../sim/load/run/subject.ts';
 import { editScenario } from '../../sim/scenario/index.ts';

@@ -9,7 +9,7 @@ import {
   shrunkScenario,
   storyText,
   type Shrunk,
-} from '../../sim/search/shrink/index.ts';
+} from '../../sim/shrink/steps/index.ts';
 import { followSteps, readTrace } from '../../sim/trace/index.ts';
 import { replayPrepared, runScenario } from '../../sim/trace/run-scenario.ts';
 import { subject } from '../../sim/load/run/subject.ts';

@@ -1,8 +1,8 @@
 /** A shrink that is shared between threads gives the same result as a single thread. */
 import { expect, test, vi } from 'vitest';
-import { sharedVerdicts, shrink } from '../../sim/search/shrink/index.ts';
-import { Session } from '../../sim/search/shrink/session.ts';
-import { Verdicts } from '../../sim/search/shrink/verdicts.ts';
+import { sharedVerdicts, shrink } from '../../sim/shrink/steps/index.ts';
+import { Session } from '../../sim/shrink/steps/session.ts';
+import { Verdicts } from '../../sim/shrink/steps/verdicts.ts';
 import { violatingRun } from './runs.ts';
 import { slow } from '../helpers/slow.ts';
 

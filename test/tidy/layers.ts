@@ -23,7 +23,8 @@ const everything = ['sim', 'protocols', 'invariants'];
 const nested = {
   support: 'io values threads package test-runner suggest syntax look',
   trace: 'metrics',
-  search: 'shrink model-checker',
+  search: 'model-checker',
+  shrink: 'steps',
   programs: 'machine node linux stand-ins wire compose maelstrom replicas cluster story',
   load: 'registry run',
   report: 'story viewer',
@@ -53,6 +54,7 @@ export const layers: readonly Layer[] = [
   { folder: 'sim/engine', may: [], packages: ['seedrandom'], browser: true },
   { folder: 'sim/support/values', may: ['sim/engine'], packages: ['zod'], browser: true },
   { folder: 'sim/faults', may: sim('values engine'), packages: ['zod'], browser: true },
+  { folder: 'sim/progress', may: sim('faults values engine'), browser: true },
   { folder: 'sim/reasons', may: sim('values engine'), browser: true },
   { folder: 'sim/history', may: ['sim/engine'], browser: true, packages: ['jsonc-parser'] },
   { folder: 'protocols/common', may: contract, browser: true },
@@ -64,7 +66,7 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/scenario',
-    may: sim('reasons faults history values suggest engine'),
+    may: sim('progress reasons faults history values suggest engine'),
     packages: ['zod', 'yaml'],
   },
   {
@@ -149,7 +151,11 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/classes',
-    may: [...sim('io machine node engine faults syntax values'), 'invariants', 'protocols/common'],
+    may: [
+      ...sim('progress io machine node engine faults syntax values'),
+      'invariants',
+      'protocols/common',
+    ],
     packages: ['zod', 'acorn'],
   },
   {
@@ -167,6 +173,7 @@ export const layers: readonly Layer[] = [
     folder: 'sim/report/story',
     may: [
       ...sim('cluster wire trace metrics scenario faults history values engine io package'),
+      'sim/progress',
       'protocols',
     ],
   },
@@ -182,7 +189,7 @@ export const layers: readonly Layer[] = [
     folder: 'sim/load/registry',
     may: [
       ...sim('scenario faults history engine cluster compose maelstrom compiled values io'),
-      ...sim('classes replicas rules suggest syntax'),
+      ...sim('classes progress replicas rules suggest syntax'),
       'sim/programs/story',
       'protocols',
       'invariants',
@@ -198,21 +205,24 @@ export const layers: readonly Layer[] = [
     folder: 'sim/load/run',
     may: [
       ...sim('advisor registry cluster compiled trace scenario faults history values engine io'),
+      'sim/progress',
       'type sim/classes',
       'type sim/reasons',
     ],
   },
   {
     folder: 'sim/evidence',
-    may: sim('advisor registry metrics trace scenario reasons faults history values engine io'),
+    may: sim(
+      'progress advisor registry metrics trace scenario reasons faults history values engine io',
+    ),
   },
-  { folder: 'sim/search', may: sim('trace faults history engine') },
+  { folder: 'sim/search', may: sim('progress trace faults history engine') },
   { folder: 'sim/search/model-checker', may: sim('engine') },
-  { folder: 'sim/search/shrink', may: sim('scenario search trace faults values engine') },
+  { folder: 'sim/shrink/steps', may: sim('scenario search trace faults values engine') },
   {
     folder: 'sim/report/viewer',
     may: [
-      ...sim('run registry compiled scenario search shrink story faults trace engine package io'),
+      ...sim('run registry compiled scenario search steps story faults trace engine package io'),
       ...sim('reasons values suggest look'),
       'protocols',
       'invariants',
@@ -228,11 +238,20 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/report',
-    may: sim('viewer story shrink registry trace scenario faults engine io'),
+    may: sim('viewer story steps registry trace scenario faults engine io'),
+  },
+  { folder: 'sim/play', may: sim('steps search run trace scenario progress faults engine') },
+  {
+    folder: 'sim/shrink',
+    may: [
+      ...sim('play report steps search run registry trace scenario progress faults'),
+      ...sim('values engine threads io'),
+    ],
   },
   {
     folder: 'sim/pipeline',
     may: [
+      ...sim('play steps progress'),
       ...sim('report story shrink search model-checker run registry trace scenario faults'),
       ...sim('evidence rules reasons history values engine threads io package cluster'),
     ],
@@ -242,7 +261,7 @@ export const layers: readonly Layer[] = [
     folder: 'sim/frontends/property',
     may: [
       ...sim('pipeline report shrink search run registry trace scenario faults history engine io'),
-      ...sim('evidence reasons classes package'),
+      ...sim('play steps progress evidence reasons classes package'),
       'invariants',
     ],
     packages: ['fast-check', 'vitest'],
@@ -256,7 +275,7 @@ export const layers: readonly Layer[] = [
     folder: 'sim/frontends/campaign',
     may: [
       ...sim('pipeline report story shrink run registry trace scenario faults engine io'),
-      ...sim('evidence reasons package values'),
+      ...sim('play steps evidence reasons package values'),
     ],
     packages: ['bullmq', 'esbuild', 'ioredis', 'zod'],
   },
@@ -275,7 +294,7 @@ export const layers: readonly Layer[] = [
     folder: 'sim/frontends/simulate',
     may: [
       ...sim('pipeline report story cluster compose run registry scenario search faults'),
-      ...sim('evidence reasons stand-ins values engine threads io'),
+      ...sim('shrink evidence reasons stand-ins values engine threads io'),
       'invariants',
     ],
     packages: ['zod'],
@@ -305,7 +324,7 @@ export const layers: readonly Layer[] = [
 /** Within a protocol's folder: what ties it to scenarios, which may know other protocols. */
 const entries: Layer = {
   folder: 'an entry',
-  may: ['protocols', 'invariants', ...sim('scenario faults engine')],
+  may: ['protocols', 'invariants', ...sim('progress scenario faults engine')],
   packages: ['zod'],
   browser: true,
 };

@@ -1,6 +1,7 @@
 /** Searches for each mutant with several seeds, and measures the cost. */
 import { existsSync, readFileSync } from 'node:fs';
-import { failureOf, minimize, search } from '../../pipeline/index.ts';
+import { failureOf, search } from '../../pipeline/index.ts';
+import { minimize } from '../../shrink/index.ts';
 import { subjectOf, tryChanged, type Subject } from '../../load/run/index.ts';
 import { catalogue, mutants, mutantScenario, withheldFaults } from '../../load/registry/index.ts';
 import { packageRoot } from '../../support/package/index.ts';

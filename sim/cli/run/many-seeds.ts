@@ -1,6 +1,7 @@
 /** `run --runs` and `--set`: runs every point of a study with the same seeds. */
 import type { Covered } from '../../evidence/index.ts';
-import { confirmPass, isLimit, limitedRun, retesting, sourceOf } from '../../pipeline/index.ts';
+import { confirmPass, isLimit, limitedRun, retesting } from '../../pipeline/index.ts';
+import { sourceOf } from '../../load/run/index.ts';
 import type { LimitedRun, TestOptions, Verdict } from '../../pipeline/index.ts';
 import { realMs } from '../../support/io/index.ts';
 import { inOrder, type Jobs } from '../../support/threads/index.ts';

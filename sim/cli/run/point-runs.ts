@@ -8,8 +8,6 @@ import {
   baseNameOf,
   checkPlace,
   Confirmation,
-  confirmedNeeds,
-  drive,
   endsSearch,
   firstLimit,
   originOfTrace,
@@ -25,8 +23,10 @@ import {
   withWarningRuns,
   writeArtifacts,
 } from '../../pipeline/index.ts';
+import { confirmedNeeds } from '../../shrink/index.ts';
+import { drive } from '../../support/io/index.ts';
+import type { Failure } from '../../play/index.ts';
 import type {
-  Failure,
   LimitedRun,
   Place,
   TestOptions,

@@ -10,8 +10,8 @@ import {
   remarksOf,
   verdictOf,
   violatedBy,
-  type Failure,
 } from '../../pipeline/index.ts';
+import type { Failure } from '../../play/index.ts';
 import { removing } from '../../scenario/index.ts';
 import type { Io } from '../terminal/index.ts';
 import type { Plan, RunReport } from './run-one.ts';

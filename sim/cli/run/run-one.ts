@@ -5,16 +5,16 @@ import { discard, maskSecrets, nextTurn } from '../../support/io/index.ts';
 import { LogWriter, Meter, Metrics, type RunFigures } from '../../trace/metrics/index.ts';
 import {
   addLogToError,
-  confirmedNeeds,
   hidingSecrets,
   keepTrace,
+  runVerdict,
   spare,
   stampOf,
-  runVerdict,
   withLog,
   type Place,
   type Verdict,
 } from '../../pipeline/index.ts';
+import { confirmedNeeds } from '../../shrink/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { filesNamedIn, PROGRAMS, type Prepared } from '../../scenario/index.ts';
 import { addingSavedBy, joinParts, reopen, runInSlices, runScenario } from '../../trace/index.ts';

@@ -2,20 +2,18 @@
 import { addFact, runFact, unlessKnown, warningIdsIn, workOf } from '../../engine/index.ts';
 import { mayViolate, tallyRun, undecidedIn, wantsViolation } from '../../evidence/index.ts';
 import type { Tally } from '../../evidence/index.ts';
-import type { Subject } from '../../load/run/index.ts';
+import { reopen, type Subject, type SubjectSource } from '../../load/run/index.ts';
 import {
   Confirmation,
-  drive,
   failedSeed,
   followRun,
   playToVerdict,
-  reopen,
   retesting,
   violatedBy,
   withWrongStep,
-  type SubjectSource,
   type ViolationSummary,
 } from '../../pipeline/index.ts';
+import { drive } from '../../support/io/index.ts';
 import type { Prepared } from '../../scenario/index.ts';
 import type { Perform, Task } from '../../support/threads/index.ts';
 import { runInSlices, type RunObserver, type ScenarioRun } from '../../trace/index.ts';

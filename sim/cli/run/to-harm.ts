@@ -5,17 +5,17 @@ import type { Subject } from '../../load/run/index.ts';
 import {
   Confirmation,
   confirmPass,
-  drive,
   failedSeed,
   firstWrongStep,
   followRun,
-  withWrongStep,
   playToVerdict,
   remarksOf,
   retesting,
   verdictOf,
+  withWrongStep,
   type RepeatCause,
 } from '../../pipeline/index.ts';
+import { drive } from '../../support/io/index.ts';
 import { reason } from '../../reasons/index.ts';
 import { formatDuration } from '../../support/values/index.ts';
 import { runInSlices } from '../../trace/index.ts';

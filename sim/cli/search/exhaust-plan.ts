@@ -1,6 +1,7 @@
 /** Validates the flags and scenario of an exhaustive search, and derives its bounds. */
 import { createWatchers, endingIn, isEventual, type Invariant } from '../../engine/index.ts';
-import { begin, withOptions, type ExhaustTarget } from '../../pipeline/index.ts';
+import { begin } from '../../play/index.ts';
+import { withOptions, type ExhaustTarget } from '../../pipeline/index.ts';
 import { isSometimesRule, SHOWS } from '../../evidence/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { boundNames, type Problem } from '../../scenario/index.ts';

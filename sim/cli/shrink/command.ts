@@ -2,25 +2,24 @@
 import { basename } from 'node:path';
 import {
   checkPlace,
-  unfinished,
   derivedOwner,
-  failuresText,
   failureIn,
+  failuresText,
   improve,
-  lengthOf,
-  minimize,
   openTrace,
   originOfTrace,
   save,
-  UNLIMITED,
+  unfinished,
 } from '../../pipeline/index.ts';
-import type { Failure, SavedFailure, Target } from '../../pipeline/index.ts';
+import { lengthOf, minimize, UNLIMITED } from '../../shrink/index.ts';
+import type { Failure } from '../../play/index.ts';
+import type { SavedFailure, Target } from '../../pipeline/index.ts';
 import { shrinkProgressText, toldJson, toldStory } from '../../report/index.ts';
 import type { ShrinkProgress } from '../../report/index.ts';
 import { missingRules } from '../../evidence/index.ts';
 import { tryChanged } from '../../load/run/index.ts';
 import { removing } from '../../scenario/index.ts';
-import { storyOf, storyText, type Shrunk } from '../../search/shrink/index.ts';
+import { storyOf, storyText, type Shrunk } from '../../shrink/steps/index.ts';
 import { attempts, ExitCode, Interruption, LiveLine, UsageError } from '../terminal/index.ts';
 import type { Session } from '../terminal/index.ts';
 import { authorizeCode, jobsOf, readTraceFile, wholeNumber } from '../input/index.ts';

@@ -1,17 +1,17 @@
 /** `schism trace refresh`: updates stored traces after a protocol has changed. */
 import {
   answerText,
-  originOfTrace,
-  withOrigin,
+  artifactsOf,
   knownIn,
+  openTrace,
+  originOfTrace,
   recheck,
   recordFailure,
-  minimize,
-  openTrace,
-  artifactsOf,
   recordWholeRun,
   refreshArtifacts,
+  withOrigin,
 } from '../../pipeline/index.ts';
+import { minimize } from '../../shrink/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { replayPrepared, type Trace } from '../../trace/index.ts';
 import { ExitCode, Interruption, UsageError } from '../terminal/index.ts';

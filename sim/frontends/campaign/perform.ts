@@ -4,7 +4,8 @@
 import { addFact, aliasKeysOf, runFact, storedAliases } from '../../engine/index.ts';
 import { failureId, failureKey, legacyKindOf, type Violation } from '../../engine/index.ts';
 import { maskedValue, maskSecrets, plainStyle } from '../../support/io/index.ts';
-import { describe, find, lengthOf, search, shapeOf } from '../../pipeline/index.ts';
+import { describe, find, search, shapeOf } from '../../pipeline/index.ts';
+import { lengthOf, shrinkWarning, type ShrunkFailure } from '../../shrink/index.ts';
 import {
   Confirmation,
   failedRunOf,
@@ -14,11 +15,9 @@ import {
   retesting,
   violatedIn,
   withSettings,
-  type ShrunkFailure,
 } from '../../pipeline/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
 import {
-  shrinkWarning,
   shrunkArtifacts,
   traceWithoutSecrets,
   warningInSearch,

@@ -5,7 +5,7 @@ import type { Subject } from '../../load/run/index.ts';
 import type { Reason } from '../../reasons/index.ts';
 import { Confirmation, failedRunOf, Regressions } from '../../pipeline/index.ts';
 import { regressionsFirst, retesting, SearchTotals, withSettings } from '../../pipeline/index.ts';
-import type { Failure } from '../../pipeline/index.ts';
+import type { Failure } from '../../play/index.ts';
 import { readTrace } from '../../trace/index.ts';
 import { traceOf } from './finding-trace.ts';
 import type { Finding } from './findings.ts';

@@ -1,7 +1,8 @@
 /** The shorter schedules that stand in for a counterexample. */
 import * as fc from 'fast-check';
 import { aside } from '../../engine/index.ts';
-import { limitsLateness, needsTime } from '../../pipeline/index.ts';
+import { limitsLateness } from '../../shrink/index.ts';
+import { needsTime } from '../../play/index.ts';
 import { warn } from './evidence.ts';
 import { belongingTo, blamedIn, failingRun, runContextOf } from './holds.ts';
 import { Schedule, scheduleOf } from './schedule.ts';

@@ -4,13 +4,13 @@ import { isSimulatorBug } from '../../engine/index.ts';
 import { plainStyle, reportError, table, type Style } from '../../support/io/index.ts';
 import {
   artifactsOf,
+  failuresText,
   firstWrongStep,
-  needsTime,
+  withOrigin,
   writeArtifacts,
   writeSaved,
-  failuresText,
-  withOrigin,
 } from '../../pipeline/index.ts';
+import { needsTime } from '../../play/index.ts';
 import type { Origin, Place, Recording } from '../../pipeline/index.ts';
 import { formatStory, foundAgainText, keptText, layOutFailure } from '../../report/index.ts';
 import { acceptTextOf, rareNeeds, type FailureParts } from '../../report/index.ts';

@@ -4,7 +4,7 @@
  */
 import { historyOf, type ClientHistory } from '../../history/index.ts';
 import { aside, handlersDoNotThrow } from '../../engine/index.ts';
-import { PROGRESS } from '../../faults/index.ts';
+import { PROGRESS } from '../../progress/index.ts';
 import { perSubject, tryChanged, type Subject } from '../../load/run/index.ts';
 import { described, type Reason } from '../../reasons/index.ts';
 import { checkingOnly, goingPast, warningsIn } from '../../pipeline/index.ts';

@@ -2,7 +2,8 @@
 import type * as fc from 'fast-check';
 import { workOf } from '../../engine/index.ts';
 import type { Subject } from '../../load/run/index.ts';
-import { Regressions, type Failure } from '../../pipeline/index.ts';
+import { Regressions } from '../../pipeline/index.ts';
+import type { Failure } from '../../play/index.ts';
 import { FIRST_BIAS, InconclusiveError, type Evidence } from './evidence.ts';
 import { belongingTo, blamedIn, type Run } from './holds.ts';
 

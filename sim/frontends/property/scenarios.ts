@@ -1,7 +1,7 @@
 /** A fast-check arbitrary for whole scenarios: cluster, clients, network, faults and duration. */
 import * as fc from 'fast-check';
 import type { FaultDraft } from '../../faults/index.ts';
-import { fewer } from '../../search/shrink/index.ts';
+import { fewer } from '../../shrink/steps/index.ts';
 import { Drafted, smaller } from './drafted.ts';
 import {
   drawFaults,
@@ -28,7 +28,8 @@ import { PROPERTY_OPTIONS, readOptions, warnOfUnknown, type PropertyOptions } fr
 import { inheritOrigin, noteGenerated } from './origin.ts';
 import { KeptFailures } from './regressions.ts';
 import { searchOf, withOptions, withTimeline } from '../../pipeline/index.ts';
-import type { Failure, TestOptions } from '../../pipeline/index.ts';
+import type { Failure } from '../../play/index.ts';
+import type { TestOptions } from '../../pipeline/index.ts';
 import { type ProtocolModule, type Subject, type SubjectInput } from '../../load/run/index.ts';
 import { isClassFile } from '../../load/registry/index.ts';
 import { limitsOf, noteRunningTest } from './shrink-limits.ts';

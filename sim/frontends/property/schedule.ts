@@ -2,23 +2,12 @@
 import * as fc from 'fast-check';
 import { expireLeases, type Violation, type World, unlessKnown } from '../../engine/index.ts';
 import type { ClientHistory } from '../../history/index.ts';
-import {
-  describe,
-  recordFailure,
-  Notes,
-  replayRecorded,
-  variantWorld,
-} from '../../pipeline/index.ts';
-import type {
-  Failure,
-  Origin,
-  Recording,
-  ShrunkFailure,
-  RecordedRun,
-  SavedFailure,
-} from '../../pipeline/index.ts';
+import { describe, recordFailure, replayRecorded } from '../../pipeline/index.ts';
+import { Notes, variantWorld, type Failure, type RecordedRun } from '../../play/index.ts';
+import type { Origin, Recording, SavedFailure } from '../../pipeline/index.ts';
+import type { ShrunkFailure } from '../../shrink/index.ts';
 import type { Subject } from '../../load/run/index.ts';
-import { variantOf, type Shrunk, type Variant } from '../../search/shrink/index.ts';
+import { variantOf, type Shrunk, type Variant } from '../../shrink/steps/index.ts';
 import { findOldest, followSteps, wantedOf, type Step } from '../../trace/index.ts';
 import { blamedIn, historyIn, holdsIn, runContextOf, createRunContext } from './holds.ts';
 import { withStoryOf } from './story.ts';

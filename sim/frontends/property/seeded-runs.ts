@@ -3,19 +3,17 @@ import { timed } from '../../engine/index.ts';
 import { perSubject, type Subject } from '../../load/run/index.ts';
 import {
   assertListed,
-  begin,
   HarmSearch,
-  Notes,
   recordFailure,
   searchFor,
   searchOf,
-  shrinkWarningNow,
   tuned,
   type Player,
-  type RecordedRun,
   type Recording,
   type SeededRun,
 } from '../../pipeline/index.ts';
+import { begin, Notes, type RecordedRun } from '../../play/index.ts';
+import { shrinkWarningNow } from '../../shrink/index.ts';
 import {
   beginProbedRuns,
   SCOUT_EVERY,

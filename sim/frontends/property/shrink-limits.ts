@@ -3,12 +3,13 @@ import { workOf } from '../../engine/index.ts';
 import {
   allowanceAfter,
   budgetOfCandidates,
-  Deadline,
   minimizeNow,
-  moreTimeText,
-  timeLimitOf,
-} from '../../pipeline/index.ts';
-import type { Allowance, Failure, ShrunkFailure, TimeLimit } from '../../pipeline/index.ts';
+  type Allowance,
+  type ShrunkFailure,
+} from '../../shrink/index.ts';
+import { Deadline, moreTimeText, timeLimitOf } from '../../pipeline/index.ts';
+import type { Failure } from '../../play/index.ts';
+import type { TimeLimit } from '../../pipeline/index.ts';
 import { printProgress, runnerTimeout, startTestClock } from '../../support/io/index.ts';
 import { DEFAULT_RUNS, warn } from './evidence.ts';
 import type { Run } from './holds.ts';

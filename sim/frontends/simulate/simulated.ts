@@ -13,20 +13,20 @@ import {
   withProgress,
 } from '../../support/io/index.ts';
 import {
+  countingCheck,
   coveredIn,
   integerSeed,
-  lengthOf,
   limitingStarts,
   runTest,
   stopVerdict,
+  timeLimitOf,
   unshrunkText,
   whyInconclusive,
-  countingCheck,
-  timeLimitOf,
   type Test,
   type TestListener,
   type TestResult,
 } from '../../pipeline/index.ts';
+import { lengthOf } from '../../shrink/index.ts';
 import { alwaysInvariants } from '../../programs/cluster/index.ts';
 import { catalogue, movedDraft, withCluster } from '../../load/registry/index.ts';
 import { coveredText, exitRows, type Covered } from '../../evidence/index.ts';

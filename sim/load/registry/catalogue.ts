@@ -2,7 +2,7 @@
 import { historyInvariants } from '../../../invariants/history/index.ts';
 import { defaultClient } from '../../../protocols/common/index.ts';
 import type { Invariant } from '../../engine/index.ts';
-import { clientsAreServed, coreMakesProgress, idleMembersCatchUp } from '../../faults/index.ts';
+import { clientsAreServed, coreMakesProgress, idleMembersCatchUp } from '../../progress/index.ts';
 import { hasCommonClient } from '../../scenario/index.ts';
 import type { Catalogue, MutantEntry, ProtocolEntry } from '../../scenario/index.ts';
 import { entryModules } from '../../../protocols/entries.generated.ts';

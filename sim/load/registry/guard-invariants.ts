@@ -1,7 +1,7 @@
 /** Wraps a user's invariants, so that an exception or an invalid finding names its invariant. */
 import type { Fact, Finding, Invariant, Monitor, WorldView } from '../../engine/index.ts';
 import { warningsOfMonitor, type Warning } from '../../engine/index.ts';
-import { needsWholePhase } from '../../faults/index.ts';
+import { needsWholePhase } from '../../progress/index.ts';
 import { attempt, enter, errorIn, leave } from './calls.ts';
 
 /** Wraps invariants so that errors in their monitors name the module and the invariant. */

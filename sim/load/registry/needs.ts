@@ -1,5 +1,5 @@
 /** What a scenario must have before its runs can show a mutant or an option. */
-import { clientsAreServed, coreMakesProgress } from '../../faults/index.ts';
+import { clientsAreServed, coreMakesProgress } from '../../progress/index.ts';
 import {
   checksOnlyListed,
   chosenIds,

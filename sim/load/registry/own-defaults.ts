@@ -6,9 +6,11 @@ import {
   CLUSTER_PROGRESS,
   IDLE_PROGRESS,
   isMemberCheck,
-  performFault,
-} from '../../faults/index.ts';
-import { MEMBER_PROGRESS, PROGRESS, PROGRESS_AFTER_LIES } from '../../faults/index.ts';
+  MEMBER_PROGRESS,
+  PROGRESS,
+  PROGRESS_AFTER_LIES,
+} from '../../progress/index.ts';
+import { performFault } from '../../faults/index.ts';
 import { knownFacts, knowsPuts, mayLie, promisesOf } from '../../scenario/index.ts';
 import type { ObservedChecks, ProtocolEntry, Wanted } from '../../scenario/index.ts';
 

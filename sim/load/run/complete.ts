@@ -1,7 +1,7 @@
 /** Writes out what a user's file leaves to Schism: the protocol, clients, the end of the run. */
 import { contextIn, scenarioFor, type Context } from '../../advisor/index.ts';
 import { isMapping, LONGEST_US } from '../../engine/index.ts';
-import { PROGRESS_AFTER_LIES } from '../../faults/index.ts';
+import { PROGRESS_AFTER_LIES } from '../../progress/index.ts';
 import { duration } from '../../support/values/index.ts';
 import { checkSource, Draft, impliedEdits, SLOWEST_MS, writeInline } from '../../scenario/index.ts';
 import { hasRandomByzantineFaults, setting } from '../../scenario/index.ts';

@@ -6,3 +6,5 @@ export { perSubject, readSubject, subject, subjectOf } from './subject.ts';
 export { changed, draftOf, tryChanged, withDraft, withFields } from './subject.ts';
 export type { ProtocolModule, Subject, SubjectInput } from './subject.ts';
 export { mutantTexts, protocolText } from './complete.ts';
+export { reopen, sourceOf, type SubjectSource } from './reopen.ts';
+export { settlerOf } from './subject.ts';

@@ -188,3 +188,8 @@ export function perSubject<Rest extends unknown[], T>(make: (of: Subject, ...res
     return known.get(key) as T;
   };
 }
+
+/** Returns a function that runs pending `finally` checks. Callers await it when a run yields. */
+export function settlerOf({ catalogue, scenario }: Subject): () => Promise<void> | null {
+  return catalogue.protocols.get(scenario.protocol)?.settle ?? (() => null);
+}

@@ -1,7 +1,7 @@
 /** Asks whether the simulator has caused a failure. Every entry point does so before it accuses. */
 import { failureId, NotSimulatedError, type Violation } from '../../engine/index.ts';
 import type { Subject } from '../../load/run/index.ts';
-import type { Failure } from '../failure.ts';
+import type { Failure } from '../../play/index.ts';
 import type { Check, Circumstances, Limits } from './check.ts';
 import { disappearsWith, failedRunOf, type FailedRun } from './failed-run.ts';
 import { hostMath } from './host-math.ts';

@@ -2,8 +2,7 @@
 import { failureId, stepsAside, type Violation } from '../../engine/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { runInSlices } from '../../trace/index.ts';
-import type { Failure } from '../failure.ts';
-import { play } from '../shrink/play.ts';
+import { play, type Failure } from '../../play/index.ts';
 import type { RepeatedRun } from './stateful.ts';
 import type { Steps } from './steps.ts';
 

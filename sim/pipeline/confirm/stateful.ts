@@ -7,7 +7,7 @@ import { changed, findStateful, withFields, type Subject } from '../../load/run/
 import { nodeKindOf, setting } from '../../scenario/index.ts';
 import type { RunTimeline } from '../../search/index.ts';
 import { runInSlices, type RunObserver } from '../../trace/index.ts';
-import { prepareWith } from '../save/event-labels.ts';
+import { prepareWith } from '../../play/index.ts';
 import { perform, type Steps } from './steps.ts';
 
 export interface RepeatedRun {

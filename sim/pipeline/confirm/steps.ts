@@ -1,7 +1,6 @@
 /** Work that a caller performs either asynchronously or at once. */
-import type { Subject } from '../../load/run/index.ts';
-import { drive } from '../interruptible.ts';
-import { settlerOf } from '../target.ts';
+import { settlerOf, type Subject } from '../../load/run/index.ts';
+import { drive } from '../../support/io/index.ts';
 
 /** It yields between slices of runs. It yields a promise only if its caller can wait. */
 export type Steps<Result> = Generator<Promise<void> | void, Result, unknown>;

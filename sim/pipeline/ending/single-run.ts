@@ -8,9 +8,9 @@ import type { PlayedTimeline, RunTimeline } from '../../search/index.ts';
 import { formatDuration } from '../../support/values/index.ts';
 import type { ScenarioRun } from '../../trace/index.ts';
 import { withEndedChecks } from '../failure.ts';
-import { drive } from '../interruptible.ts';
+import { drive } from '../../support/io/index.ts';
 import { sameEndOfFaults, withTimeline } from '../save/as-scenario.ts';
-import { withTimelineApart } from '../shrink/from-trace.ts';
+import { withTimelineApart } from '../from-trace.ts';
 import { TimelinePlayer } from './timeline-player.ts';
 import { withUsualRun } from './usual-run.ts';
 

@@ -1,12 +1,11 @@
 /** Plays the runs of one scenario and seed that `concludeGiven` asks for. */
 import { FINAL_CHECK, timed, workOf, type World } from '../../engine/index.ts';
-import { wholePhaseUs } from '../../faults/index.ts';
+import { wholePhaseUs } from '../../progress/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { runsOfErrors, runUntil, StepNotes } from '../../search/index.ts';
 import type { PlayedTimeline, Playing, Repeater, RunTimeline } from '../../search/index.ts';
 import { runInSlices } from '../../trace/index.ts';
-import { prepareWith } from '../save/event-labels.ts';
-import type { Work } from '../shrink/play.ts';
+import { prepareWith, type Work } from '../../play/index.ts';
 import { dueAtDuration, usualRunOf } from './usual-run.ts';
 
 const SLICE_EVENTS = 512;

@@ -6,7 +6,7 @@ import { noteText, widthOf, wrapped, type Style } from '../../support/io/index.t
 import { formatDuration } from '../../support/values/index.ts';
 import { needsOf, shapeOf } from '../find/grouping.ts';
 import type { SavedFailure } from '../save/save.ts';
-import { lengthOf, type ShrunkFailure } from '../shrink/minimize.ts';
+import { lengthOf, type ShrunkFailure } from '../../shrink/index.ts';
 import { verdictText } from '../verdict/verdict-text.ts';
 import type { Verdict } from '../verdict/verdict.ts';
 

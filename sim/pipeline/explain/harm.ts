@@ -18,8 +18,8 @@ import type { FaultAction, Violation, WorldConfig } from '../../engine/index.ts'
 import { familyOf } from '../../faults/index.ts';
 import type { Harm } from '../../report/story/index.ts';
 import type { ProtocolEntry } from '../../scenario/index.ts';
-import type { Shrunk } from '../../search/shrink/index.ts';
-import type { Failure } from '../failure.ts';
+import type { Shrunk } from '../../shrink/steps/index.ts';
+import type { Failure } from '../../play/index.ts';
 import { giveMoreTime } from './more-time.ts';
 import { withTimeline } from '../save/as-scenario.ts';
 

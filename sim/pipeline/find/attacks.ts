@@ -1,12 +1,11 @@
 /** Attacks that continue a run from its wrong step. */
 import { nodeKindOf } from '../../scenario/index.ts';
-import { attack, isLeaderless, SearchContext } from '../../search/index.ts';
+import { attack, SearchContext } from '../../search/index.ts';
+import { isLeaderless } from '../../faults/index.ts';
 import type { SearchStrategy } from '../../search/index.ts';
 import { followSteps, type Step } from '../../trace/index.ts';
-import type { Failure } from '../failure.ts';
-import { begin } from '../save/event-labels.ts';
-import { limitsLateness } from '../shrink/punctual.ts';
-import { roughlyNeededSteps } from '../shrink/rough.ts';
+import { begin, type Failure } from '../../play/index.ts';
+import { limitsLateness, roughlyNeededSteps } from '../../shrink/index.ts';
 
 /** The attacks after the run of a wrong step. Those after its shrunk run are cheaper. */
 const ATTACKS = { whole: 8, shrunk: 24 };

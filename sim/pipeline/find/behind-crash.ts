@@ -3,7 +3,7 @@ import { aside, failureKey, type KnownFailure } from '../../engine/index.ts';
 import { tryChanged, type Subject } from '../../load/run/index.ts';
 import { setting } from '../../scenario/index.ts';
 import { runScenario } from '../../trace/index.ts';
-import type { Failure } from '../failure.ts';
+import type { Failure } from '../../play/index.ts';
 import { withTimeline } from '../save/as-scenario.ts';
 
 function withKnown(subject: Subject, known: readonly KnownFailure[]): Subject | null {

@@ -9,7 +9,7 @@ import { mayHaveSameShape, needsOf, type SeenFailure } from './grouping.ts';
 import type { Confirmation } from '../confirm/confirmation.ts';
 import { failedRunOf } from '../confirm/failed-run.ts';
 import { search } from './search.ts';
-import { lengthOf, type ShrunkFailure } from '../shrink/minimize.ts';
+import { lengthOf, type ShrunkFailure } from '../../shrink/index.ts';
 import { expectsViolation, type Target } from '../target.ts';
 import type { Deadline } from '../deadline.ts';
 import type { SearchTotals } from './totals.ts';

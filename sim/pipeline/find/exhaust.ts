@@ -4,8 +4,8 @@ import { BreadthFirst } from '../../search/model-checker/index.ts';
 import type { Exploration, WorldModel, WorldState } from '../../search/model-checker/index.ts';
 import { tryChanged, type Subject } from '../../load/run/index.ts';
 import { removing, setting } from '../../scenario/index.ts';
-import type { ShrunkFailure } from '../shrink/minimize.ts';
-import { begin } from '../save/event-labels.ts';
+import type { ShrunkFailure } from '../../shrink/index.ts';
+import { begin } from '../../play/index.ts';
 import type { Target } from '../target.ts';
 import { nextTurn } from '../../support/io/index.ts';
 

@@ -2,19 +2,21 @@
 import { setAside, failureId } from '../../engine/index.ts';
 import { BLOCK, type Found } from '../../search/index.ts';
 import { during } from '../../support/io/index.ts';
-import { failureOf, type Failure } from '../failure.ts';
+import { failureOf } from '../failure.ts';
+import type { Failure } from '../../play/index.ts';
 import { followThrough, type Followed } from './follow-through.ts';
-import { outageOf } from '../explain/outage.ts';
-import type { SearchTotals } from './totals.ts';
-import { allowanceAfter, FEW_FAULTS } from '../shrink/allowance.ts';
 import {
+  allowanceAfter,
+  FEW_FAULTS,
   lengthOf,
   minimize,
-  type ShrunkFailure,
+  outageOf,
   type MinimizeOptions,
-} from '../shrink/minimize.ts';
+  type ShrunkFailure,
+} from '../../shrink/index.ts';
+import type { SearchTotals } from './totals.ts';
 import { search, type SearchOptions } from './search.ts';
-import { anotherRun, shorterRun, toldIn, workOfLong } from '../shrink/shorter-run.ts';
+import { anotherRun, shorterRun, toldIn, workOfLong } from './shorter-run.ts';
 import type { Target } from '../target.ts';
 
 export interface FindOptions extends SearchOptions {

@@ -2,7 +2,7 @@
 import type { Reason } from '../../reasons/index.ts';
 import { SharingCheck } from '../confirm/sharing.ts';
 import type { Deadline } from '../deadline.ts';
-import { drive } from '../interruptible.ts';
+import { drive } from '../../support/io/index.ts';
 import { searchFor, type Target } from '../target.ts';
 import { testBudget, type Test, type TestListener } from '../test.ts';
 import { testVerdict } from '../verdict/test-verdict.ts';

@@ -2,7 +2,7 @@
 import { failureId, type FaultAction, type Violation } from '../../engine/index.ts';
 import { list, needs, rowOf } from '../../faults/index.ts';
 import type { RunTimeline } from '../../search/index.ts';
-import type { Shrunk } from '../../search/shrink/index.ts';
+import type { Shrunk } from '../../shrink/steps/index.ts';
 
 /**
  * What these faults do that no reordering of events can. Partitions, loss and pauses are ignored: a

@@ -6,7 +6,7 @@ import { stepsAside, warningIdsIn, type Violation, type World } from '../../engi
 import { perSubject, tryChanged, type Subject } from '../../load/run/index.ts';
 import { checksOnlyListed, nodeKindOf, setting } from '../../scenario/index.ts';
 import { Rng, type SearchStrategy } from '../../search/index.ts';
-import type { Failure } from '../failure.ts';
+import type { Failure } from '../../play/index.ts';
 import { attacksAfter, type Effort } from './attacks.ts';
 import { onDemandWarningsIn, passableIn, pastWarnings } from './early-warnings.ts';
 

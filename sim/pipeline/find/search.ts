@@ -1,23 +1,27 @@
 /** Runs the parts of a search, on several threads if asked, until a run fails. */
 import { unlessKnown, warningIdsIn, type Violation, type World } from '../../engine/index.ts';
-import { RunError, UsageError } from '../../support/io/index.ts';
+import { drive, RunError, UsageError } from '../../support/io/index.ts';
 import { addTally, type Tally } from '../../evidence/index.ts';
-import type { Subject } from '../../load/run/index.ts';
+import {
+  reopen,
+  settlerOf,
+  sourceOf,
+  type Subject,
+  type SubjectSource,
+} from '../../load/run/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
 import { BLOCK, runBatch, SHAPE_CYCLE } from '../../search/index.ts';
 import type { Found, IsWanted, Probe, RunTimeline, Search } from '../../search/index.ts';
 import { inOrder, type Jobs, type Perform, type Task } from '../../support/threads/index.ts';
-import { drive } from '../interruptible.ts';
 import { isRepeatOf, type SeenFailure } from './grouping.ts';
 import { endsSearch, firstLimit, isLimit, limitedRun, MOST_LIMITED_RUNS } from './limited-runs.ts';
 import type { LimitedRun } from './limited-runs.ts';
 import { assertListed } from '../verdict/listed.ts';
 import { countParts, firstRunFor, partAt, type Division } from './thread-parts.ts';
 import { EARLY_RUNS, SearchTotals, type EarlyRun, type PartResult } from './totals.ts';
-import { reopen, sourceOf, type SubjectSource } from './reopen.ts';
 import { withChosenSeeds } from './run-seeds.ts';
 import { withAttacks } from './search-harm.ts';
-import { searchFor, settlerOf, type Target } from '../target.ts';
+import { searchFor, type Target } from '../target.ts';
 
 export interface SearchOptions {
   /** The search ends before the run with this number. May be Infinity. */

@@ -1,12 +1,13 @@
 /** A new search for past failures. After a change of the code, nearby runs prove little. */
 import type { Violation } from '../../engine/index.ts';
-import { PROGRESS } from '../../faults/index.ts';
+import { PROGRESS } from '../../progress/index.ts';
 import { areEndedByKnown, judgedIn, type Tally } from '../../evidence/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { todaysStrategy } from '../../scenario/index.ts';
 import { defaultPortfolio, type IsWanted } from '../../search/index.ts';
 import { Activity } from '../../support/io/index.ts';
-import { failureOf, type Failure } from '../failure.ts';
+import { failureOf } from '../failure.ts';
+import type { Failure } from '../../play/index.ts';
 import { goingPast, warningsIn } from '../find/early-warnings.ts';
 import { search, type SearchOptions } from '../find/search.ts';
 import { randomStrategies, strategiesWithinModel } from '../find/strategies.ts';

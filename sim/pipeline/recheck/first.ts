@@ -1,13 +1,13 @@
 /** A search that asks the past failures first, and keeps its new ones. */
 import { failureId } from '../../engine/index.ts';
 import type { Found } from '../../search/index.ts';
-import type { Failure } from '../failure.ts';
+import type { Failure } from '../../play/index.ts';
 import { minimizeFailure, minimizeFound, type FindOptions } from '../find/find.ts';
 import { warningsIn } from '../find/early-warnings.ts';
 import { followThrough } from '../find/follow-through.ts';
 import { shapeOf } from '../find/grouping.ts';
 import { recordFailure } from '../save/record.ts';
-import { asKept, lengthOf, type ShrunkFailure } from '../shrink/minimize.ts';
+import { asKept, lengthOf, type ShrunkFailure } from '../../shrink/index.ts';
 import { expectsViolation, type Target } from '../target.ts';
 import { SearchTotals } from '../find/totals.ts';
 import { Regressions } from './folder.ts';

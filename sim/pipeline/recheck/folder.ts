@@ -4,24 +4,37 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { accepts, failureId } from '../../engine/index.ts';
 import type { Tally } from '../../evidence/index.ts';
-import { draftOf, readSubject, subjectOf, tryChanged, type Subject } from '../../load/run/index.ts';
+import {
+  draftOf,
+  readSubject,
+  settlerOf,
+  subjectOf,
+  tryChanged,
+  type Subject,
+} from '../../load/run/index.ts';
 import { described, type Reason } from '../../reasons/index.ts';
 import { removing } from '../../scenario/index.ts';
 import { drain } from '../../search/index.ts';
-import { decodeText, isFile, isFolder, maskSecrets, readBytes } from '../../support/io/index.ts';
-import { during, UsageError, writeWhole } from '../../support/io/index.ts';
+import {
+  decodeText,
+  drive,
+  during,
+  isFile,
+  isFolder,
+  maskSecrets,
+  readBytes,
+  UsageError,
+  writeWhole,
+} from '../../support/io/index.ts';
 import { matchesHidden } from '../../support/values/index.ts';
 import { packageVersion } from '../../support/package/index.ts';
 import { newerRelease, printable } from '../../support/values/index.ts';
 import type { Trace } from '../../trace/index.ts';
 import { withUsualRun } from '../ending/usual-run.ts';
-import type { Failure } from '../failure.ts';
+import type { Failure, Work } from '../../play/index.ts';
 import { withoutDrawnFaults } from '../find/fault-model.ts';
 import { warningsIn } from '../find/early-warnings.ts';
-import { drive } from '../interruptible.ts';
-import type { Work } from '../shrink/play.ts';
-import { settlerOf } from '../target.ts';
-import { violationOf } from '../shrink/from-trace.ts';
+import { violationOf } from '../from-trace.ts';
 import { searchAnew, testedIn, type AnewOptions } from './anew.ts';
 import { withLimitsOf, withNodes } from './changes.ts';
 import { editsOf, parseRegression, regressionText } from './file.ts';

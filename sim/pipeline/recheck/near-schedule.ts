@@ -5,13 +5,12 @@
 import { byAge, EventKind, eventIdentity, eventStem, findPending } from '../../engine/index.ts';
 import { endingIn, isEventual, mayHappen, overdueBefore, takeSteps } from '../../engine/index.ts';
 import { UnderSearch, type PendingEvent, type PrefixStep, type World } from '../../engine/index.ts';
-import { commandsFor, isMemberCheck, isProbe, lastEventOfCheck } from '../../faults/index.ts';
+import { commandsFor, isMemberCheck, lastEventOfCheck } from '../../progress/index.ts';
+import { isProbe } from '../../faults/index.ts';
 import { runUntilTime, scriptSteps, type Prepared } from '../../scenario/index.ts';
 import { Rng } from '../../search/index.ts';
-import type { Failure } from '../failure.ts';
-import { limitsLateness } from '../shrink/punctual.ts';
-import type { Work } from '../shrink/play.ts';
-import { punctual } from '../shrink/variants.ts';
+import { punctual, type Failure, type Work } from '../../play/index.ts';
+import { limitsLateness } from '../../shrink/index.ts';
 import { hostsOf } from './anchors.ts';
 import type { Regression } from './known.ts';
 import type { Player } from './player.ts';

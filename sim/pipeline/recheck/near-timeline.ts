@@ -5,9 +5,8 @@ import { draftOf, perSubject, tryChanged, type Subject } from '../../load/run/in
 import { searchedModelOf } from '../../scenario/index.ts';
 import { Rng, type RunTimeline } from '../../search/index.ts';
 import { matchesHidden } from '../../support/values/index.ts';
-import type { Failure } from '../failure.ts';
-import { withTimelineApart } from '../shrink/from-trace.ts';
-import type { Work } from '../shrink/play.ts';
+import type { Failure, Work } from '../../play/index.ts';
+import { withTimelineApart } from '../from-trace.ts';
 import { hostsOf, kindOfEvent, type Anchor } from './anchors.ts';
 import type { Regression } from './known.ts';
 import type { Candidate, Player } from './player.ts';

@@ -6,10 +6,9 @@ import { nodeKindOf, type Prepared } from '../../scenario/index.ts';
 import { concludeGiven, StepNotes, type FaultTimes } from '../../search/index.ts';
 import { runInSlices } from '../../trace/index.ts';
 import { TimelinePlayer } from '../ending/timeline-player.ts';
-import { withEndedChecks, type Failure } from '../failure.ts';
+import { withEndedChecks } from '../failure.ts';
+import { prepareWith, type Failure, type Work } from '../../play/index.ts';
 import { goingPast, warningsIn } from '../find/early-warnings.ts';
-import { prepareWith } from '../save/event-labels.ts';
-import type { Work } from '../shrink/play.ts';
 
 export interface Candidate extends Pick<Failure, 'subject' | 'seed' | 'timeline'> {
   /** Default: `as-written`. */

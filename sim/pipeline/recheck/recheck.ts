@@ -1,11 +1,10 @@
 /** Checks a fix: asks whether one past failure is still there. */
 import { nodeKindOf } from '../../scenario/index.ts';
-import { Activity } from '../../support/io/index.ts';
+import { Activity, drive } from '../../support/io/index.ts';
 import { printable } from '../../support/values/index.ts';
 import { withUsualRun } from '../ending/usual-run.ts';
-import { drive } from '../interruptible.ts';
-import type { Work } from '../shrink/play.ts';
-import { settlerOf } from '../target.ts';
+import type { Work } from '../../play/index.ts';
+import { settlerOf } from '../../load/run/index.ts';
 import { searchAnew, type AnewOptions, type Searched } from './anew.ts';
 import { repeatedEvents } from './course.ts';
 import { Inquiry, LEAST_RUNS, type Answer, type Listener } from './inquiry.ts';

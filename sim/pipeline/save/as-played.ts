@@ -4,9 +4,8 @@ import { tryChanged } from '../../load/run/index.ts';
 import { packageVersion } from '../../support/package/index.ts';
 import { followAsPlayed, joinParts, readTrace, Recorder } from '../../trace/index.ts';
 import { replayPrepared } from '../../trace/index.ts';
-import { needsTime, passTime, type Failure } from '../failure.ts';
-import type { ShrunkFailure } from '../shrink/minimize.ts';
-import { startupOf, variantEdits } from '../shrink/variants.ts';
+import { needsTime, passTime, startupOf, variantEdits, type Failure } from '../../play/index.ts';
+import type { ShrunkFailure } from '../../shrink/index.ts';
 import { withTimeline, type Recording } from './as-scenario.ts';
 
 /** Null if the steps do not lead to the violation, or if their trace does not replay. */

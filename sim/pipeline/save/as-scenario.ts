@@ -10,32 +10,27 @@ import { packageVersion } from '../../support/package/index.ts';
 import type { RunTimeline } from '../../search/index.ts';
 import { formatDuration } from '../../support/values/index.ts';
 import {
+  begin,
   quietUntil,
-  shrinkRequestOf,
-  withEndedChecks,
+  readyWorld,
+  variantEdits,
+  variantWorld,
   type Failure,
   type FaultFreePhase,
-} from '../failure.ts';
-import type { ShrunkFailure } from '../shrink/minimize.ts';
+} from '../../play/index.ts';
+import { shrinkRequestOf, type ShrunkFailure } from '../../shrink/index.ts';
+import { withEndedChecks } from '../failure.ts';
 import { isWithinModel, withPauses } from './pauses.ts';
 import { randomFaultsEnd, showingOnly } from '../../scenario/index.ts';
 import { LONGEST_TEXT, removing, setting, writeEntry, type Edit } from '../../scenario/index.ts';
-import {
-  faultText,
-  isMemberCheck,
-  probe,
-  PROBE_US,
-  sendCommands,
-  writeFault,
-  type Fault,
-  type WrittenStep,
-} from '../../faults/index.ts';
+import { faultText, probe, writeFault, type Fault, type WrittenStep } from '../../faults/index.ts';
+import { isMemberCheck, PROBE_US, sendCommands } from '../../progress/index.ts';
 import {
   recordSteps,
   requestsInFlight,
   scheduleOf,
   type Shrunk,
-} from '../../search/shrink/index.ts';
+} from '../../shrink/steps/index.ts';
 import {
   followSteps,
   joinParts,
@@ -44,9 +39,7 @@ import {
   type Step,
   type Trace,
 } from '../../trace/index.ts';
-import { begin } from './event-labels.ts';
 import { draftOf, tryChanged, type Subject } from '../../load/run/index.ts';
-import { readyWorld, variantEdits, variantWorld } from '../shrink/variants.ts';
 
 export interface Recording {
   /** The scenario. It has the steps as its `schedule` if a schedule can express them. */

@@ -1,13 +1,13 @@
 /** Saves what programs have printed, for an inconclusive result that the user must debug. */
 import { ModuleError, NotSimulatedError, withoutValues, type LogLine } from '../../engine/index.ts';
-import type { Subject } from '../../load/run/index.ts';
+import { settlerOf, type Subject } from '../../load/run/index.ts';
 import { rowOf, type Reason } from '../../reasons/index.ts';
 import { saveLog } from '../../report/index.ts';
 import { nodeKindOf, RunLog } from '../../scenario/index.ts';
 import { RunError, type Style } from '../../support/io/index.ts';
 import { runScenario } from '../../trace/index.ts';
 import { spare, stemOf, type Place } from './place.ts';
-import { settlerOf, unsearchable } from '../target.ts';
+import { unsearchable } from '../target.ts';
 
 export interface LoggedRun {
   readonly subject: Subject;

@@ -2,7 +2,7 @@
 import { aside, type World } from '../../engine/index.ts';
 import { subjectOf, type Subject } from '../../load/run/index.ts';
 import { followPrepared } from '../../trace/index.ts';
-import type { ShrunkFailure } from '../shrink/minimize.ts';
+import type { ShrunkFailure } from '../../shrink/index.ts';
 import { recordAsPlayed } from './as-played.ts';
 import { recordAsScenario, type Recording } from './as-scenario.ts';
 

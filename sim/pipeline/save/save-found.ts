@@ -5,7 +5,7 @@ import { replayStory } from '../../report/index.ts';
 import type { StoryData } from '../../report/story/index.ts';
 import { maskedValue, ownFormatOf, UsageError } from '../../support/io/index.ts';
 import { readEnds, withStory } from '../../trace/index.ts';
-import type { Failure } from '../failure.ts';
+import type { Failure } from '../../play/index.ts';
 import { recordAsPlayed } from './as-played.ts';
 import { recordFailure } from './record.ts';
 import type { Place } from './place.ts';

@@ -51,11 +51,10 @@ import { beside, stemOf, type Place } from './place.ts';
 import { addToTrace, replaceTrace, saveTrace } from './trace-files.ts';
 import type { FinallyExamined } from '../explain/harm.ts';
 import { passesWithMoreTime } from '../explain/more-time.ts';
-import type { ShrunkFailure } from '../shrink/minimize.ts';
+import { machineNeeds, type ShrunkFailure } from '../../shrink/index.ts';
 import { originOf, withOrigin, type Origin, type TracedFailure } from '../recheck/origin.ts';
 import { withTimeline, type Recording } from './as-scenario.ts';
 import { recordFailure } from './record.ts';
-import { machineNeeds } from '../shrink/machine.ts';
 import type { Target } from '../target.ts';
 import { tunedOptionsIn } from '../find/tuning.ts';
 

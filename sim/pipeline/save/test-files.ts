@@ -1,9 +1,9 @@
 /** Writes the files of a test: those of its failures, of its warnings, and of an error. */
 import { during, RunError } from '../../support/io/index.ts';
 import type { Deadline } from '../deadline.ts';
-import type { Failure } from '../failure.ts';
+import type { Failure } from '../../play/index.ts';
 import type { SearchTotals } from '../find/totals.ts';
-import { budgetOfWarning, shrinkWarning } from '../shrink/warning.ts';
+import { budgetOfWarning, shrinkWarning } from '../../shrink/index.ts';
 import type { Target } from '../target.ts';
 import type { Test } from '../test.ts';
 import type { Verdict } from '../verdict/verdict.ts';

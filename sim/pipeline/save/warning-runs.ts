@@ -12,7 +12,7 @@ import {
   type Violation,
 } from '../../engine/index.ts';
 import { OF_CHECKS, warningIdOf } from '../../evidence/index.ts';
-import { MEMBER_PROGRESS } from '../../faults/index.ts';
+import { MEMBER_PROGRESS } from '../../progress/index.ts';
 import { tryChanged, type Subject } from '../../load/run/index.ts';
 import { isCode, rowOf, type Reason } from '../../reasons/index.ts';
 import type { ArtifactPaths } from '../../report/index.ts';
@@ -20,8 +20,9 @@ import { setting } from '../../scenario/index.ts';
 import { maskSecrets, type Style } from '../../support/io/index.ts';
 import { printable } from '../../support/values/index.ts';
 import { textHash } from '../../trace/index.ts';
-import { failureOf, type Failure } from '../failure.ts';
-import { violationOf } from '../shrink/from-trace.ts';
+import { failureOf } from '../failure.ts';
+import type { Failure } from '../../play/index.ts';
+import { violationOf } from '../from-trace.ts';
 import { recordWholeRun, type Recording } from './as-scenario.ts';
 import { beside, type Place } from './place.ts';
 import { artifactsOf, writeArtifacts } from './save.ts';

@@ -1,7 +1,7 @@
 /** Only an invariant that a test lists can fail it. */
 import { assert, handlersDoNotThrow, WARNING_GROUP } from '../../engine/index.ts';
 import type { Violation, WorldConfig } from '../../engine/index.ts';
-import { IDLE_PROGRESS, isClusterCheck, PROGRESS } from '../../faults/index.ts';
+import { IDLE_PROGRESS, isClusterCheck, PROGRESS } from '../../progress/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { catalogue as builtIns } from '../../load/registry/index.ts';
 import {

@@ -13,7 +13,7 @@ import {
 } from '../../search/index.ts';
 import type { Found } from '../../search/index.ts';
 import { boundsText } from '../explain/bounds-text.ts';
-import { begin } from '../save/event-labels.ts';
+import { begin } from '../../play/index.ts';
 import type { SearchTotals } from '../find/totals.ts';
 import {
   fastCheckPlace,

@@ -1,6 +1,6 @@
 /** Decides whether a test passed. Entry points only format the result of `verdictOf`. */
 import { NotSimulatedError, type Violation, failureKey, unlessKnown } from '../../engine/index.ts';
-import { isMemberCheck } from '../../faults/index.ts';
+import { isMemberCheck } from '../../progress/index.ts';
 import { parseSeed, RunError } from '../../support/io/index.ts';
 import type { RareNeed } from '../../report/index.ts';
 import {

@@ -7,15 +7,17 @@ import { isSometimesRule, SHOWS } from '../../evidence/index.ts';
 import type { WrittenStep } from '../../faults/index.ts';
 import { draftOf, tryChanged, type Subject } from '../../load/run/index.ts';
 import { removing, setting, type Edit } from '../../scenario/index.ts';
-import { scheduleOf, type MakeWorld, type Variant } from '../../search/shrink/index.ts';
+import { scheduleOf, type MakeWorld, type Variant } from '../../shrink/steps/index.ts';
 import { runScenario, type Step } from '../../trace/index.ts';
-import { shrinkRequestOf, type Failure } from '../failure.ts';
-import { begin } from '../save/event-labels.ts';
+import {
+  limitsLateness,
+  minimize,
+  shrinkRequestOf,
+  shrinkUntil,
+  withinAssumptions,
+} from '../../shrink/index.ts';
+import { begin, variantEdits, variantWorld, type Failure } from '../../play/index.ts';
 import { withTimeline } from '../save/as-scenario.ts';
-import { minimize } from '../shrink/minimize.ts';
-import { limitsLateness, withinAssumptions } from '../shrink/punctual.ts';
-import { shrinkUntil } from '../shrink/threads.ts';
-import { variantEdits, variantWorld } from '../shrink/variants.ts';
 
 /** The work of a shrink. It is less than that of a failure, because the search waits for it. */
 const BUDGET = 1_000_000;

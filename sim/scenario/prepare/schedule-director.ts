@@ -1,7 +1,7 @@
 /** Which checks of progress are excused by the faults that a schedule leaves in force. */
 import { isEventual, type Director, type Invariant, type WorldConfig } from '../../engine/index.ts';
-import { excusesStall } from '../../faults/index.ts';
-import { isMemberCheck, LastingFaults, PROGRESS, rowOf, type Fault } from '../../faults/index.ts';
+import { excusesStall, isMemberCheck, LastingFaults, PROGRESS } from '../../progress/index.ts';
+import { rowOf, type Fault } from '../../faults/index.ts';
 import type { ProtocolEntry } from '../catalogue.ts';
 import { RULE_KINDS } from '../rules.ts';
 import type { Scenario } from '../schema/scenario.ts';

@@ -1,6 +1,6 @@
 /** The loader's schema as JSON Schema for editors. Draft 7 has the widest support. */
 import { z } from 'zod';
-import { clientsAreServed, coreMakesProgress, idleMembersCatchUp } from '../../faults/index.ts';
+import { clientsAreServed, coreMakesProgress, idleMembersCatchUp } from '../../progress/index.ts';
 import type { Catalogue } from '../catalogue.ts';
 import { scenarioSchema } from './scenario.ts';
 

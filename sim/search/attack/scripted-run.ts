@@ -1,8 +1,8 @@
 /** One scripted run of a class with lies, and its check of progress. */
 import type { World } from '../../engine/index.ts';
-import { checksProgressAfterLies } from '../../faults/index.ts';
+import { checksProgressAfterLies } from '../../progress/index.ts';
 import { finishRun, type Played, type SearchContext, type Watch } from '../search-strategy.ts';
-import { withCheckAfterLies } from '../progress/class-runs.ts';
+import { withCheckAfterLies } from '../class-runs.ts';
 import { BorrowedLies } from './borrowed-lies.ts';
 import { Driver } from './driver.ts';
 import { EditedLies, MalformedLies, RepeatedVotes } from './edited-lies.ts';

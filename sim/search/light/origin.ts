@@ -3,7 +3,7 @@ import { copierOf, EventKind, isEventual, isForkable, leftOf } from '../../engin
 import { stateCopyOf, type Copy } from '../../engine/index.ts';
 import type { AnyMessage, Copier, NodeRuntime, PendingEvent } from '../../engine/index.ts';
 import type { Watcher, World } from '../../engine/index.ts';
-import { isLeaderless } from '../bounds.ts';
+import { isLeaderless } from '../../faults/index.ts';
 import type { Scope } from '../scope.ts';
 import { clientsOf } from './clients.ts';
 import { LightNode } from './node.ts';

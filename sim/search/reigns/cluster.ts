@@ -1,6 +1,6 @@
 /** What reigns know of the nodes. They read only what `observe` returns. */
 import type { World } from '../../engine/index.ts';
-import { fieldOf } from '../../faults/index.ts';
+import { fieldOf } from '../../progress/index.ts';
 import { observationOf } from '../observation.ts';
 
 export interface Electorate {

@@ -3,7 +3,8 @@
  * progress, so a run lasts until the liveness invariants have seen some.
  */
 import { isEventual, checkAtStop, run } from '../../engine/index.ts';
-import { needsWholePhase, pick } from '../../faults/index.ts';
+import { needsWholePhase } from '../../progress/index.ts';
+import { pick } from '../../faults/index.ts';
 import type { BehaviourName, TimedFault } from '../../faults/index.ts';
 import { timedStrategy } from './timed.ts';
 

@@ -11,13 +11,17 @@ import {
   type World,
   endSearchFaults,
 } from '../../engine/index.ts';
-import { excuseIn, shuffled, wholePhaseUs } from '../../faults/index.ts';
+import { excuseIn, shuffled } from '../../faults/index.ts';
+import {
+  awaitAnswers,
+  hasOnlyOurCode,
+  spareMonitorsOfAllNodes,
+  wholePhaseUs,
+} from '../../progress/index.ts';
 import { type SearchStrategy } from '../search-strategy.ts';
-import { spareMonitorsOfAllNodes } from '../progress/bare-quorum.ts';
-import { awaitAnswers } from '../progress/waits.ts';
 import { Rng } from '../rng.ts';
 import { crashOf } from '../crash.ts';
-import { hasOnlyOurCode, type Scope } from '../scope.ts';
+import type { Scope } from '../scope.ts';
 
 /** With a slow disk most crashes hit a write, because only then is something lost. */
 const UNAIMED_ONE_IN = 3;

@@ -1,9 +1,15 @@
 /** The rule for the end of an untimed run: if the test promises liveness, the run checks it. */
 import { isEventual, timed, type World } from '../../engine/index.ts';
-import { needsWholePhase, PROGRESS } from '../../faults/index.ts';
+import {
+  checkProgress,
+  drawPlan,
+  hasIdleCheck,
+  isCheckedInPhase,
+  needsWholePhase,
+  PROGRESS,
+  type Wish,
+} from '../../progress/index.ts';
 import { observationOf } from '../observation.ts';
-import { checkProgress } from '../progress/check.ts';
-import { drawPlan, isCheckedInPhase, hasIdleCheck, type Wish } from '../progress/plan.ts';
 import { Rng } from '../rng.ts';
 import type { Scope } from '../scope.ts';
 import { finishRun, type Played, type SearchContext, type Watch } from '../search-strategy.ts';

@@ -3,14 +3,26 @@
  * `phases`, with a few of those faults at the moments where they matter.
  */
 import { endSearchFaults, run, timed, type FaultAction, type World } from '../../engine/index.ts';
-import { drawKinds, endsProcess, entriesOf, FAULTY_SHARE, limitsOf } from '../../faults/index.ts';
-import { pick, resolveNodes, scheduleTimed, withinLimits } from '../../faults/index.ts';
-import type { Draw, ExtraFault, FaultDraft, FaultName, TimedFault } from '../../faults/index.ts';
-import { isLeaderless } from '../bounds.ts';
+import {
+  drawKinds,
+  endsProcess,
+  entriesOf,
+  FAULTY_SHARE,
+  isLeaderless,
+  limitsOf,
+  pick,
+  resolveNodes,
+  scheduleTimed,
+  withinLimits,
+  type Draw,
+  type ExtraFault,
+  type FaultDraft,
+  type FaultName,
+  type TimedFault,
+} from '../../faults/index.ts';
 import { latestBroadcast } from '../crash.ts';
 import { phasesRunner } from '../phases/index.ts';
-import { perform } from '../progress/end-faults.ts';
-import { checkBehindCut } from '../progress/lasting-cut.ts';
+import { checkBehindCut, perform } from '../../progress/index.ts';
 import { Rng } from '../rng.ts';
 import type { Scope } from '../scope.ts';
 import { finishRun } from '../search-strategy.ts';

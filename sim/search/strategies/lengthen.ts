@@ -6,7 +6,7 @@ import {
   type Invariant,
   type World,
 } from '../../engine/index.ts';
-import { needsWholePhase } from '../../faults/index.ts';
+import { needsWholePhase } from '../../progress/index.ts';
 import type { Playing, Repeater, Run } from './player.ts';
 
 /** Behind a rate limit, `service/recovery` doubles its wait at each end of the run. */

@@ -5,14 +5,17 @@
 import { ChoiceClass, Choices, leftOf, overdueBefore, run } from '../../engine/index.ts';
 import { EventKind, valueOf } from '../../engine/index.ts';
 import type { Enabled, FaultAction, Strategy, World } from '../../engine/index.ts';
-import { hasLog } from '../../faults/index.ts';
+import {
+  availableNodes,
+  checkProgress,
+  defaultLiveness,
+  drawCore,
+  hasLog,
+  loseMessages,
+} from '../../progress/index.ts';
 import { recorderOf } from '../../history/index.ts';
 import { ScopedBounds } from '../bounds.ts';
 import { observationOf } from '../observation.ts';
-import { loseMessages } from '../phases/losses.ts';
-import { checkProgress } from '../progress/check.ts';
-import { availableNodes, drawCore } from '../progress/core.ts';
-import { defaultLiveness } from '../progress/plan.ts';
 import { Rng } from '../rng.ts';
 import { finishRun, forever } from '../search-strategy.ts';
 import type { Played, SearchContext, SearchStrategy, Watch } from '../search-strategy.ts';

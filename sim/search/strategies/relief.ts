@@ -6,20 +6,24 @@
 import { EventKind, leftOf, streamOf, takeSteps } from '../../engine/index.ts';
 import { timed, type AnyMessage, type PendingEvent } from '../../engine/index.ts';
 import type { World } from '../../engine/index.ts';
-import { hasLog, highestDecided, resolveNodes, showsDecisions } from '../../faults/index.ts';
-import type { RequestFault } from '../../faults/index.ts';
+import {
+  decidesByQuorum,
+  hasLog,
+  hasOnlyOurCode,
+  highestDecided,
+  loseMessages,
+  perform,
+  showsDecisions,
+  type Wish,
+} from '../../progress/index.ts';
+import { isLeaderless, resolveNodes, type RequestFault } from '../../faults/index.ts';
 import { Dice } from '../attack/dice.ts';
-import { isLeaderless } from '../bounds.ts';
 import { setConditions } from '../conditions.ts';
 import { passesLastEpoch } from '../last-epoch.ts';
 import { crashOf } from '../crash.ts';
 import { observationOf } from '../observation.ts';
-import { loseMessages } from '../phases/losses.ts';
-import { decidesByQuorum } from '../progress/core.ts';
-import { perform } from '../progress/end-faults.ts';
-import type { Wish } from '../progress/plan.ts';
 import { Rng } from '../rng.ts';
-import { hasOnlyOurCode, type Scope } from '../scope.ts';
+import type { Scope } from '../scope.ts';
 import type { SearchContext, Watch } from '../search-strategy.ts';
 
 /** A run before its check. */

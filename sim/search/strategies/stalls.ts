@@ -1,7 +1,7 @@
 /** The strategies whose every run ends in a check of progress. They differ in the run before it. */
 import { timed } from '../../engine/index.ts';
 import { phasesRunner } from '../phases/index.ts';
-import { defaultLiveness, type LivenessOptions } from '../progress/plan.ts';
+import { defaultLiveness, type LivenessOptions } from '../../progress/index.ts';
 import { Rng } from '../rng.ts';
 import { finishRun, type SearchContext, type SearchStrategy } from '../search-strategy.ts';
 import type { Watch } from '../search-strategy.ts';

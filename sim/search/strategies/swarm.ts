@@ -14,7 +14,7 @@ import {
 } from '../../faults/index.ts';
 import type { PlanConfig, PlannedFault } from '../../faults/index.ts';
 import { withPlan, type SearchStrategy } from '../search-strategy.ts';
-import { awaitOpenChecks } from '../progress/waits.ts';
+import { awaitOpenChecks } from '../../progress/index.ts';
 import { Rng } from '../rng.ts';
 
 /** Each kind of fault is in half of the runs, so all sets of kinds are equally likely. */

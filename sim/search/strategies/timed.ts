@@ -17,8 +17,15 @@ import {
   OPERATIONS_END,
   type PendingEvent,
 } from '../../engine/index.ts';
-import type { Draw, FaultModel, FaultName, TimedFault } from '../../faults/index.ts';
-import { limitsOf, pick } from '../../faults/index.ts';
+import {
+  isLeaderless,
+  limitsOf,
+  pick,
+  type Draw,
+  type FaultModel,
+  type FaultName,
+  type TimedFault,
+} from '../../faults/index.ts';
 import {
   runsOfErrors,
   type SearchStrategy,
@@ -28,8 +35,7 @@ import {
   type Watch,
   type Runs,
 } from '../search-strategy.ts';
-import { isLeaderless } from '../bounds.ts';
-import { wholePhaseUs } from '../../faults/index.ts';
+import { wholePhaseUs } from '../../progress/index.ts';
 import { Rng } from '../rng.ts';
 import { statesWaits } from './lengthen.ts';
 import type { Setting } from './setting.ts';

@@ -63,3 +63,4 @@ export { NODE_BUILD } from './node-build.ts';
 export { isAlive, withFolderLock } from './folder-lock.ts';
 export { runnerTimeout, runningTest, startTestClock, type RunnerTimeout } from './running-test.ts';
 export { signalPoll } from './signal-watch.ts';
+export { drive } from './drive.ts';

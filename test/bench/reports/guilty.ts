@@ -2,12 +2,12 @@
 import { contentHash, EventKind, takeSteps, timed, World } from '../../../sim/engine/index.ts';
 import type { Observer, Payload, Violation } from '../../../sim/engine/index.ts';
 import type { Recording } from '../../../sim/pipeline/index.ts';
-import { settlerOf } from '../../../sim/pipeline/target.ts';
+import { settlerOf } from '../../../sim/load/run/subject.ts';
 import { programOn } from '../../../sim/programs/cluster/index.ts';
 import { catalogue } from '../../../sim/load/registry/index.ts';
 import type { Subject } from '../../../sim/load/run/index.ts';
-import { isSameKind } from '../../../sim/search/shrink/index.ts';
-import { findMove, moveOf, type Move } from '../../../sim/search/shrink/move.ts';
+import { isSameKind } from '../../../sim/shrink/steps/index.ts';
+import { findMove, moveOf, type Move } from '../../../sim/shrink/steps/move.ts';
 import { followSteps, runScenario, stepOf } from '../../../sim/trace/index.ts';
 
 export interface Sent {

@@ -3,17 +3,13 @@ import { plainStyle } from '../../../sim/support/io/index.ts';
 import {
   failureIn,
   find,
-  minimize,
   pastWarnings,
   recordWholeRun,
   save,
 } from '../../../sim/pipeline/index.ts';
-import type {
-  Failure,
-  Recording,
-  SearchTotals,
-  ShrunkFailure,
-} from '../../../sim/pipeline/index.ts';
+import { minimize, type ShrunkFailure } from '../../../sim/shrink/minimize.ts';
+import type { Failure } from '../../../sim/play/run.ts';
+import type { Recording, SearchTotals } from '../../../sim/pipeline/index.ts';
 import { catalogue, catalogueFor } from '../../../sim/load/registry/index.ts';
 import { causeText, shrinkText } from '../../../sim/report/index.ts';
 import { openScenario, subjectOf, type Subject } from '../../../sim/load/run/index.ts';

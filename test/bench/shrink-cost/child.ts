@@ -9,13 +9,15 @@ import type * as Registry from '../../../sim/load/registry/index.ts';
 import type * as Run from '../../../sim/load/run/index.ts';
 import type * as Pipeline from '../../../sim/pipeline/index.ts';
 import type * as Report from '../../../sim/report/index.ts';
+import type * as Shrink from '../../../sim/shrink/index.ts';
 import type * as Io from '../../../sim/support/io/index.ts';
 
 const [file = '', text = '', folder = '', control = ''] = process.argv.slice(2);
 const load = (name: string): Promise<unknown> => import(resolve('sim', name, 'index.ts'));
 const { catalogue } = (await load('load/registry')) as typeof Registry;
 const { openScenario } = (await load('load/run')) as typeof Run;
-const { failureIn, minimize, recordWholeRun, save } = (await load('pipeline')) as typeof Pipeline;
+const { failureIn, recordWholeRun, save } = (await load('pipeline')) as typeof Pipeline;
+const { minimize } = (await load('shrink')) as typeof Shrink;
 const { causeText, shrinkText } = (await load('report')) as typeof Report;
 const { plainStyle } = (await load('support/io')) as typeof Io;
 

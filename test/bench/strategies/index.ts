@@ -4,7 +4,8 @@
  */
 import { join } from 'node:path';
 import { openPrograms } from '../../../sim/frontends/simulate/index.ts';
-import { searchFor, settlerOf } from '../../../sim/pipeline/target.ts';
+import { searchFor } from '../../../sim/pipeline/target.ts';
+import { settlerOf } from '../../../sim/load/run/subject.ts';
 import { arms } from '../../../sim/search/index.ts';
 import { testOf, type Pair } from '../bugs/pair.ts';
 import { pairs } from '../bugs/pairs.ts';

@@ -5,7 +5,7 @@ import { undecidedFacts } from '../../../invariants/history/index.ts';
 import { NotSimulatedError, runFact, tallyOf, type Tally } from '../../../sim/engine/index.ts';
 import { coveredBy, warningsOf, type Covered } from '../../../sim/evidence/index.ts';
 import { subject } from '../../../sim/load/run/index.ts';
-import { begin } from '../../../sim/pipeline/index.ts';
+import { begin } from '../../../sim/play/begin.ts';
 import { unlessLimited } from '../../../sim/search/strategies/added-time.ts';
 import type { Playing, Repeater, Run } from '../../../sim/search/strategies/player.ts';
 import { classProject } from '../../classes/project.ts';

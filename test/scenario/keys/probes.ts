@@ -1,10 +1,10 @@
 /** For each key, a value that changes a run wherever the key has an effect. */
 import type { Subject } from '../../../sim/load/run/index.ts';
 import { usualRunOf } from '../../../sim/pipeline/ending/usual-run.ts';
-import type { Failure } from '../../../sim/pipeline/failure.ts';
+import type { Failure } from '../../../sim/play/run.ts';
 import { totalOutagesOf } from '../../../sim/pipeline/find/deep-bugs.ts';
 import { searchOf } from '../../../sim/pipeline/index.ts';
-import { isIndependentOfTime } from '../../../sim/pipeline/shrink/any-order.ts';
+import { isIndependentOfTime } from '../../../sim/shrink/any-order.ts';
 import { lessonEntry } from '../../../sim/report/viewer/lessons.ts';
 import type { KindOfNodes, ScenarioKey } from '../../../sim/scenario/key-uses.ts';
 

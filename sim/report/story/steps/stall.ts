@@ -1,6 +1,6 @@
 /** Tells a stall: the steps that lead to it, and then its cycle. */
 import { EventKind, type World } from '../../../engine/index.ts';
-import { isMemberCheck } from '../../../faults/index.ts';
+import { isMemberCheck } from '../../../progress/index.ts';
 import type { StoryLine } from '../../../trace/index.ts';
 import { groupBy } from '../group-by.ts';
 import { isCommand, isDeliveredCommand, withSubmissions } from './commands.ts';

@@ -24,7 +24,7 @@ import {
   shrunkScenario,
   variantOf,
   worldsOf,
-} from '../../../search/shrink/index.ts';
+} from '../../../shrink/steps/index.ts';
 import { stepsOf } from '../../../trace/index.ts';
 import { openStore } from '../model/store.ts';
 import { seedOf, type Setup } from './request.ts';

@@ -1,0 +1,92 @@
+/** Which runs of a class get the commands of a check of progress. Any strategy's runs may. */
+import { UnderSearch, type World } from '../engine/index.ts';
+import {
+  availableNodes,
+  checkProgress,
+  defaultLiveness,
+  drawPlan,
+  isMemberCheck,
+  passesCheck,
+  promisesQuorum,
+  type Check,
+  type Plan,
+} from '../progress/index.ts';
+import { phasesWithSeries } from './phases/index.ts';
+import { reigns } from './reigns/index.ts';
+import { Rng } from './rng.ts';
+import type { Played, Runs, SearchContext, SearchStrategy, Watch } from './search-strategy.ts';
+import { isOfStalls } from './strategies/stalls.ts';
+
+/** One run in this many is checked. A check costs most of a run. */
+const ONE_IN = 3;
+
+/** Starts a block of the strategy's runs, with the checks of a class. */
+export function beginRuns(strategy: SearchStrategy, context: SearchContext): Runs {
+  const runs = strategy.begin(context);
+  const { scope } = context;
+  // A correct node may need longer than the check allows: to catch up with a series, or because
+  // reigns have made it back off.
+  if (strategy === phasesWithSeries || strategy === reigns) return runs;
+  if (scope.checksMembers !== true) return runs;
+  const oneIn = isOfStalls(strategy) ? 1 : ONE_IN;
+  const checked = (played: Played, number: number, watch?: Watch): Played => {
+    const rng = new Rng(context.seedOf(number) + 2);
+    const { world, victim } = played;
+    if (rng.below(oneIn) > 0 || world.correctNodes.length < world.nodes.length) return played;
+    if (!canContinue(played)) return played;
+    if (availableNodes(world).length < world.nodes.length && !promisesQuorum(world)) return played;
+    const wish = { hasPhase: false, asksMembers: true, victim };
+    return checkProgress(played, { scope, plan: drawPlan(world, scope, rng, wish) }, watch);
+  };
+  const inSlices = runs.inSlices?.bind(runs);
+  return {
+    run: (number, watch) => checked(runs.run(number, watch), number, watch),
+    ...(inSlices && {
+      *inSlices(number: number, watch?: Watch) {
+        const played = yield* inSlices(number, watch);
+        const checkNow = (): Played => checked(played, number, watch);
+        // A check that is given up would show its first events twice.
+        return watch === undefined ? context.supervised(checkNow) : checkNow();
+      },
+    }),
+    ...(runs.scout && { scout: runs.scout.bind(runs) }),
+  };
+}
+
+/**
+ * Stops the Byzantine nodes, after which the others must decide. A stall counts only if the same
+ * check passes `withoutLies`, because a stall that needs no lie is for the test without lies.
+ */
+export function withCheckAfterLies(
+  context: SearchContext,
+  number: number,
+  played: Played,
+  withoutLies: () => World,
+  watch?: Watch,
+): Played {
+  const { world } = played;
+  const { scope } = context;
+  if (!canContinue(played)) return played;
+  const losesMessages = scope.drops > 0 && new Rng(context.seedOf(number) + 2).below(4) > 0;
+  const plan: Plan = {
+    ...defaultLiveness,
+    core: availableNodes(world).filter((node) => !world.isByzantine(node)),
+    losses: losesMessages ? { of: 'all', seed: 0 } : undefined,
+    keepsClocks: true,
+    hasPhase: false,
+    asksMembers: true,
+  };
+  const isExcused: Check['isExcused'] = ({ invariant }) =>
+    isMemberCheck(invariant) && !passesCheck(withoutLies(), { scope, plan }, invariant);
+  return checkProgress(played, { scope, plan, isExcused }, watch);
+}
+
+function canContinue(played: Played): boolean {
+  const { world, violation, tape, repeat, timeline } = played;
+  // A strategy that learns keeps its worlds for later runs.
+  if (tape !== undefined || (repeat !== undefined && timeline === undefined)) return false;
+  if (violation !== null || world.violation !== null || world.usage.ignored !== null) return false;
+  const { director } = world;
+  const ofSearch = director instanceof UnderSearch && !director.isOver ? 1 : 0;
+  return (director?.pending ?? 0) <= ofSearch && !world.usage.isStranded;
+}

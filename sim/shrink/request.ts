@@ -1,0 +1,55 @@
+/** A failure in the form that the shrink by steps takes. */
+import type { FaultAction, World } from '../engine/index.ts';
+import { isMemberCheck } from '../progress/index.ts';
+import { permits, type Fault } from '../faults/index.ts';
+import { nodeKindOf, searchedModelOf } from '../scenario/index.ts';
+import {
+  variantOf,
+  type MakeWorld,
+  type ShrinkRequest,
+  type Variant,
+} from '../shrink/steps/index.ts';
+import { passTime, seemsStalled, startupOf, variantWorld, type Failure } from '../play/index.ts';
+
+/** A check of a class that has no answer after this many commands has seldom one at its end. */
+const SHORT_CHECKS = [5, 7];
+
+/** Builds the shrink request for a failure. Callers add progress and interruption. */
+export function shrinkRequestOf(failure: Failure): ShrinkRequest {
+  const { subject, seed, steps, violation, atEnd, faultFree, isPunctual = false } = failure;
+  const { world } = subject.prepare(seed);
+  const model = searchedModelOf(subject.scenario);
+  // The scenario's own faults need not be in its model.
+  const own = new Set(steps.map(({ fault }) => JSON.stringify([fault?.kind, fault?.['nodes']])));
+  const allows = (fault: FaultAction) =>
+    permits(model ?? {}, fault as Fault) || own.has(JSON.stringify([fault.kind, fault['nodes']]));
+  const isAsynchronous = model === null && !isPunctual;
+  const mayDuplicate =
+    isAsynchronous || model?.duplicate !== undefined || world.network.duplicatePpm > 0;
+  const isPossible = ({ nodes, weather }: Variant) =>
+    // The actions that end the faults name nodes, so no node can be removed.
+    (faultFree === undefined || nodes === world.nodes) && (weather !== 'doubled' || mayDuplicate);
+  const makeWorld: MakeWorld = (variant, observer) =>
+    isPossible(variant)
+      ? variantWorld(subject, variant, seed, violation, observer, isPunctual)
+      : null;
+  return {
+    makeWorld,
+    variant: failure.variant ?? variantOf(world),
+    steps: steps.slice(startupOf(subject, seed).length),
+    violation,
+    shownBy: nodeKindOf(subject).shownBy,
+    ...(model && { allows }),
+    ...(atEnd ? { settle: (ended: World) => ended.finish() } : {}),
+    ...(faultFree && {
+      mustSettle: true,
+      settle: (ended: World) => passTime(ended, faultFree, violation.invariant),
+    }),
+    ...(faultFree &&
+      isMemberCheck(violation.invariant) && {
+        shortWaits: SHORT_CHECKS.map(
+          (commands) => (ended: World) => seemsStalled(ended, faultFree, violation, commands),
+        ),
+      }),
+  };
+}
