@@ -83,7 +83,7 @@ export function compileClass(name: string, path: string): ClassCode {
     text: readFileSync(path, 'utf8'),
     realm,
     builtins: realm.compile({ code: BUILTINS, file: 'schism:builtins' })() as Builtins,
-    shared: { sources, keeper: null, packages: new Set(), watch: null },
+    shared: { sources, keeper: null, packages: new Set() },
     replaced,
     folders: code.folders,
     heap: new HeapWatch(),

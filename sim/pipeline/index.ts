@@ -115,12 +115,9 @@ export { recheck, telling } from './recheck/recheck.ts';
 export { answerText, countSentences, doubtText, isRepeated } from './recheck/wording.ts';
 export type { Answer } from './recheck/inquiry.ts';
 export { isSameFailure } from './recheck/known.ts';
-export { settingsFor } from './confirm/before-search.ts';
 export { Confirmation } from './confirm/confirmation.ts';
 export { failedRunOf, failedSeed, type FailedRun } from './confirm/failed-run.ts';
-export { joinedSettings, retesting, withSettings, type Retest } from './confirm/retest.ts';
-export { confirmPass, doubtAboutPass } from './confirm/sharing.ts';
-export { EARLY_RUNS, type EarlyRun } from './find/totals.ts';
+export { retesting, withSettings, type Retest } from './confirm/retest.ts';
 export {
   saveWarning,
   saveWarningOfSeed,

@@ -57,7 +57,6 @@ async function runStages(
   const confirmation = new Confirmation(test.target.subject, {
     signal: options.signal,
     isOutOfTime: deadline.isOutOfTime,
-    isOver: deadline.isOver,
     hasThreads: (options.jobs?.threads ?? 1) > 1,
     tell: listener.tell,
   });

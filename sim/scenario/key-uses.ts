@@ -41,7 +41,6 @@ export const keyUses: Readonly<Record<ScenarioKey, readonly KindOfNodes[]>> = {
   compose: WITH_PHASES,
   maelstrom: ['maelstrom'],
   machine: PROCESSES,
-  separate_packages: PROCESSES,
   describe: PROCESSES,
   setup: WITH_PHASES,
 

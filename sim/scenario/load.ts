@@ -55,8 +55,8 @@ export function checkSource(source: Source, { file, catalogue }: LoadOptions): L
   if (!('name' in data)) Object.assign(data, { name: nameOf(file) });
   assumeTransport(data as Record<string, unknown>, catalogue);
   const drawn = takeFaultModel(data as Record<string, unknown>);
-  const retired = migrations.flatMap(({ row: { key, since }, value }) =>
-    value === undefined ? [{ key, since }] : [],
+  const retired = migrations.flatMap(({ row: { key, since, statesDefault }, value }) =>
+    value === undefined && !statesDefault ? [{ key, since }] : [],
   );
   const derived = { ...drawn, ...questionIn(data), ...(retired.length > 0 && { retired }) };
   const first = scenarioSchema.safeParse(data);

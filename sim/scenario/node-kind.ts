@@ -49,16 +49,12 @@ export interface NodeKind {
   readonly stateOf?: (world: World) => number;
   /** What a node's state shows to the invariants, if most events leave that as it is. */
   readonly shownBy?: (state: object) => Plain;
-  /** A digest of a node's files, synced or not. */
-  readonly writtenBy?: (state: object) => Plain;
   /** What a run that has ended adds to the tally. */
   readonly tally?: (world: World, scenario: Scenario) => (readonly [RunFact, number])[];
-  /** A node's inputs and outputs so far. If present, two runs of one seed are compared by it. */
-  readonly fingerprint?: (state: object | null) => unknown;
+  /** They run in the simulated Node.js, so a replay of each shows whether it is deterministic. */
+  readonly isCheckedByReplay?: boolean;
   /** Keeps a result about these nodes on disk, for as long as their code and settings stay. */
   readonly cache?: <Value>(key: unknown) => CachedResult<Value>;
-  /** For each host that shares packages with other processes: their names, dependents first. */
-  readonly sharedPackages?: ReadonlyMap<string, readonly string[]>;
   /** Whether a node in this thread has got a result of `Math` that differs from the host's. */
   readonly hasMathDiffered?: () => boolean;
 }

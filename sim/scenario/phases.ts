@@ -56,7 +56,7 @@ export function phaseProblems(
     const keys = ['setup', 'client', 'clients', 'load', 'calls', 'quiet', 'checks'];
     const checksClients = [raw['invariants']].flat().includes(clientsAreServed.id);
     const deadline = has('eventually') || checksClients ? [] : ['recovery_time'];
-    return [...keys, 'kept_requests', 'separate_packages', ...deadline].flatMap((key) =>
+    return [...keys, 'kept_requests', ...deadline].flatMap((key) =>
       wrong(key, `\`${key}\` applies to programs only: remove it`),
     );
   }

@@ -13,11 +13,14 @@ export interface RetiredKey {
   readonly since: string;
   /** If only some values are retired: today's value for a stored one. Undefined drops the key. */
   readonly today?: (value: unknown) => unknown;
+  /** What it asked for now holds without it, so dropping it is not worth a word. */
+  readonly statesDefault?: true;
 }
 
 export const RETIRED_KEYS: readonly RetiredKey[] = [
   { since: '0.15.0', key: 'earlier_bugs' },
   { since: '0.15.0', key: 'earlier_faults' },
+  { since: '0.15.0', key: 'separate_packages', statesDefault: true },
   { since: '0.15.0', key: 'retry.earlier_client' },
   { since: '0.15.0', key: 'network_assumptions.lies_ignore_headers' },
   { since: '0.15.0', key: 'network_assumptions.lies_ignore_labels' },

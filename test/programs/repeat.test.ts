@@ -1,10 +1,10 @@
-/** The determinism check reports state that a program or its packages keep across runs. */
+/** Processes share no state through packages. The determinism check reports other such state. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { run as runWorld, timed, World } from '../../sim/engine/index.ts';
-import { alonePackages, differenceIn } from '../../sim/programs/cluster/index.ts';
+import { differenceIn } from '../../sim/programs/cluster/index.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { openScenario } from '../../sim/load/run/open.ts';
 import type { Opened } from '../../sim/load/run/subject.ts';
@@ -37,48 +37,6 @@ function scenarioOf(...names: string[]): string {
 function wrongIn(opened: Opened): string {
   return opened.ok ? '' : opened.problems.map(({ message }) => message).join('\n');
 }
-
-const pool = `
-  const { randomFillSync } = require('node:crypto');
-  const bytes = Buffer.alloc(64);
-  let used = 64;
-  exports.key = () => {
-    if (used === 64) { randomFillSync(bytes); used = 0; }
-    return bytes.subarray(used, used += 4).toString('hex');
-  };`;
-
-test('a package that keeps random bytes for the next caller is found, and not shared', async () => {
-  const file = folderWith({
-    ...packaged('pool-of-keys', pool),
-    ...packaged('adds', 'exports.add = (a, b) => a + b;'),
-    ...packaged('zeros', 'exports.zero = 0;'),
-    'one.ts': `
-      import { add } from 'adds';
-      import { key } from 'pool-of-keys';
-      import { zero } from 'zeros';
-      setInterval(() => console.log(add(key(), zero)), 300);`,
-  });
-  const text = scenarioOf('one');
-  const opened = await openScenario(text, file, catalogue);
-  expect(wrongIn(opened)).toBe('');
-  const [remark = ''] = opened.ok ? (opened.open.remarks ?? []) : [];
-  expect(remark).toMatch(/^pool-of-keys: loaded separately for each node/);
-  expect(remark).toMatch(/at 300 ms, when a timer fires: the first time it printed "[\da-f]{8}0"/);
-  const first = await runFile(text, file, '7');
-  expect((await runFile(text, file, '7')).said).toEqual(first.said);
-});
-
-test.each([1, 2, 3, 4])('a package that caches a file is not shared (seed %i)', async (seed) => {
-  const cache = `let text;
-    exports.read = async () => (text ??= await require('fs').promises.readFile(__filename));`;
-  const file = folderWith({
-    ...packaged(`caches-${seed}`, cache),
-    'one.ts': `import { read } from 'caches-${seed}'; await read();`,
-  });
-  const text = JSON.stringify({ ...JSON.parse(scenarioOf('one')), seed });
-  const opened = await openScenario(text, file, catalogue);
-  expect(opened.ok && opened.open.remarks?.[0]).toMatch(/^caches-\d: loaded separately/);
-});
 
 test('a program that counts its starts on a built-in function is refused', async () => {
   const file = folderWith({
@@ -131,7 +89,7 @@ slow('a replayed program has the same outputs after each event', async () => {
   expect(world.counters.events).toBe(40);
 });
 
-slow('state in a package does not leak between nodes, and that package is named', async () => {
+test('state in a package does not leak between nodes', async () => {
   const file = folderWith({
     ...packaged('front', `module.exports = require('store');`),
     ...packaged('store', `require('harmless'); module.exports = new Set();`),
@@ -146,38 +104,24 @@ slow('state in a package does not leak between nodes, and that package is named'
     programs: { one: { run: './one.ts', count: 2 } },
     duration: '1s',
   });
-  const opened = await openScenario(text, file, catalogue);
-  expect(opened.ok && opened.open.remarks?.[0]).toMatch(/^store: loaded separately for each node/);
   expect((await runFile(text, file, '1')).said.toSorted()).toEqual([
     'one-1: one-1',
     'one-2: one-2',
   ]);
 });
 
-const counter = 'let count = 0; exports.next = () => ++count;';
-const twoNodes = JSON.stringify({
-  name: 'two of a kind',
-  programs: { one: { run: './one.ts', count: 2 } },
-  duration: '400ms',
-});
-
-slow.each([
-  ['a', 'b'],
-  ['d', 'c'],
-])('the state of %s shows before that of %s, and both are found', async (early, late) => {
-  const names = [early, late, 'unused'].toSorted();
+test('state in a package does not outlive its process, nor its run', async () => {
   const file = folderWith({
-    ...packaged(`counts-${early}`, counter),
-    ...packaged(`counts-${late}`, counter),
-    ...packaged('counts-unused', counter),
-    'one.ts': `
-      ${names.map((name) => `const ${name} = require('counts-${name}');`).join('')}
-      setTimeout(() => console.log(${early}.next()), 10);
-      setTimeout(() => console.log(${late}.next()), 300);`,
+    ...packaged('ids', 'let count = 0; exports.next = () => ++count;'),
+    // It takes an id only after the events that the determinism check repeats.
+    'one.ts': `import { next } from 'ids';
+      setInterval(() => {}, 1);
+      setTimeout(() => console.log(next()), 600);`,
   });
-  const { said } = await runFile(twoNodes, file, '1');
-  expect(said.toSorted()).toEqual(['one-1: 1', 'one-1: 1', 'one-2: 1', 'one-2: 1']);
-  expect(names.map((name) => alonePackages().has(`counts-${name}`))).toEqual([true, true, false]);
+  const faults = [{ at: '700ms', for: '100ms', kill: ['one'] }];
+  const text = JSON.stringify({ ...JSON.parse(scenarioOf('one')), faults });
+  for (const seed of ['1', '2'])
+    expect((await runFile(text, file, seed)).said).toEqual(['one: 1', 'one: 1']);
 });
 
 slow('a package loads with the environment, name, randomness and timers of its node', async () => {
@@ -228,15 +172,3 @@ slow.each(['close', 'closeAllConnections'])(
     expect(said).toEqual(Array.from({ length: 12 }, (_, i) => `server: ${i}`));
   },
 );
-
-slow('a call that only a story would show does not count as a difference', async () => {
-  const file = folderWith({
-    ...packaged('warms-up', 'let isWarm; exports.once = (f) => { isWarm || f(); isWarm = true; };'),
-    'one.ts': `import { observe } from 'schism/observe';
-      import { once } from 'warms-up';
-      const show = () => observe({ ready: true });
-      setTimeout(() => { once(show); show(); }, 10);`,
-  });
-  expect((await runFile(twoNodes, file, '1')).violation).toBeNull();
-  expect(alonePackages().has('warms-up')).toBe(false);
-});

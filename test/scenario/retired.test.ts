@@ -9,13 +9,14 @@ import { cli, tinyScenario } from '../cli/harness.ts';
 
 const RAFT = { protocol: 'raft', cluster_config: { nodes: 3 } };
 
-test.each(RETIRED_KEYS.filter(({ today }) => !today))('$key is dropped', ({ key, since }) => {
+test.each(RETIRED_KEYS.filter(({ today }) => !today))('$key is dropped', (row) => {
+  const { key, since, statesDefault } = row;
   const { text } = Draft.of(RAFT).with([{ path: key.split('.'), value: true }]);
   const { scenario } = subject(RAFT);
   expect(subject(text).scenario).toEqual({
     ...scenario,
     name: 'scenario',
-    retired: [{ key, since }],
+    retired: statesDefault ? undefined : [{ key, since }],
   });
 });
 

@@ -51,8 +51,7 @@ export async function targetsOf(
     try {
       // The scenario's schedule may depend on the random values of its own seed.
       const [why] = unsearchable(subject, String(subject.scenario.seed ?? seed));
-      const tell = (line: string): void => session.io.note(`${file}: ${line}\n`);
-      if (why === undefined) targets.push(await targetOf(file, subject, seed, strategy, tell));
+      if (why === undefined) targets.push(await targetOf(file, subject, seed, strategy));
       else if (named.includes(file)) problems.push(`${file}: ${why}`);
       else skipped.push({ file, why });
     } catch (error) {

@@ -102,7 +102,6 @@ export async function runCommand(
       printHead(plan, flags, session);
       const warning = obstacleWarning(plan.open);
       if (warning !== null) io.note(`${warning}\n`);
-      if (flags.verbose > 0) for (const remark of plan.open.remarks ?? []) io.note(`${remark}\n`);
       const report = await limitingStarts(loadingOf(plan.file, options, session), async () => {
         const own = await runToHarm(plan, planned.open, flags, session, isOver);
         const near = await asked.further(own);

@@ -1,6 +1,6 @@
 /** `run --runs` and `--set`: runs every point of a study with the same seeds. */
 import type { Covered } from '../../evidence/index.ts';
-import { confirmPass, isLimit, limitedRun, retesting } from '../../pipeline/index.ts';
+import { isLimit, limitedRun } from '../../pipeline/index.ts';
 import { sourceOf } from '../../load/run/index.ts';
 import type { LimitedRun, TestOptions, Verdict } from '../../pipeline/index.ts';
 import { realMs } from '../../support/io/index.ts';
@@ -60,15 +60,10 @@ export async function runMany(
     isOver,
     announced: new Set<string>(),
   };
-  const tell = (line: string): void => io.note(`${line}\n`);
   const points: PointRuns[] = [];
   for (const [i, one] of opened.entries()) {
-    const open = await retesting({ subject: one.open, seed: first }, tell, async (subject) => {
-      await confirmPass({ subject, seed: first, events: Infinity }, { isOver: isTimeUp, tell });
-      return subject;
-    });
     const filePrefix = opened.length === 1 ? '' : `point-${i + 1}-seed-`;
-    points.push(new PointRuns({ ...one, open }, filePrefix, shared));
+    points.push(new PointRuns(one, filePrefix, shared));
   }
   const interruption = new Interruption(io, 'counting the runs that have finished');
   let deadline = Infinity;

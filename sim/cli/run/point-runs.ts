@@ -123,7 +123,7 @@ export class PointRuns {
   private async keep(failures: readonly Failure[] = []): Promise<void> {
     const { isOver, session } = this.shared;
     const tell = (line: string): void => session.io.note(`${line}\n`);
-    const confirmation = new Confirmation(this.open, { isOver, isOutOfTime: isOver, tell });
+    const confirmation = new Confirmation(this.open, { isOutOfTime: isOver, tell });
     this.kept = await confirmation.withoutExcused(failures);
   }
 

@@ -35,7 +35,7 @@ export async function askFirst(
     return { plan, further: () => Promise.resolve(null), conclude: (report) => report };
   const tell = (line: string): void => io.note(`${line}\n`);
   const regressions = new Regressions(folder, plan.open, tell);
-  const confirmation = new Confirmation(plan.open, { isOver, isOutOfTime: isOver, tell });
+  const confirmation = new Confirmation(plan.open, { isOutOfTime: isOver, tell });
   let [failure] = await confirmation.withoutExcused(await regressions.trySaved(isOver));
   const further = async ({ run, prepared, verdict }: RunReport): Promise<Plan | null> => {
     if (failure !== undefined || verdict.failures.length > 0) {

@@ -73,7 +73,7 @@ export function runnerOf(
   first: string,
   { mustStop = (): boolean => false, isLate = (): boolean => false } = {},
 ): Perform<Ending | null> {
-  const limits = { isOutOfTime: mustStop, isOver: mustStop };
+  const limits = { isOutOfTime: mustStop };
   const all = points.map((one) => ({ ...one, confirmation: new Confirmation(one.open, limits) }));
   return (index, tick) => {
     if (mustStop() || (index > 0 && isLate())) return null;
@@ -131,7 +131,7 @@ async function runOnce(
   const tally = tallyRun(prepared, run.world);
   if (violation !== null) {
     const isAccepted = mayViolate(expectation, violation.invariant);
-    const failed = { subject, seed, events: run.events, violation, isAccepted };
+    const failed = { subject, seed, violation, isAccepted };
     await confirmation.confirm(failedSeed(failed, mustStop));
     const doubt = confirmation.doubtAbout(violation);
     if (doubt !== undefined) addFact(tally, runFact('unconfirmed', doubt));

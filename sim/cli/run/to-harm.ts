@@ -4,7 +4,6 @@ import { mayViolate, outageExitWarnings, tallyRun } from '../../evidence/index.t
 import type { Subject } from '../../load/run/index.ts';
 import {
   Confirmation,
-  confirmPass,
   failedSeed,
   firstWrongStep,
   followRun,
@@ -33,17 +32,16 @@ export async function runToHarm(
   interrupted: () => boolean,
 ): Promise<RunReport> {
   const tell = (line: string): void => session.io.note(`${line}\n`);
-  const limits = { isOutOfTime: interrupted, isOver: interrupted, tell };
+  const limits = { isOutOfTime: interrupted, tell };
   let latest: Plan | undefined;
   return retesting({ subject: given.open, seed: given.seed }, tell, async (open) => {
     const plan = latest === undefined ? given : planWith(latest, open);
     const first = await runToVerdict(plan, flags, session, interrupted);
     latest = first.plan;
-    const ran = { subject: latest.open, seed: latest.seed, events: first.run.events };
+    const ran = { subject: latest.open, seed: latest.seed };
     const violation = unlessKnown(first.run.violation);
     const confirmation = new Confirmation(written, limits);
-    if (violation === null) await confirmPass(ran, limits);
-    else {
+    if (violation !== null) {
       const isAccepted = mayViolate(first.prepared.expectation, violation.invariant);
       await confirmation.confirm(failedSeed({ ...ran, violation, isAccepted }, interrupted));
     }

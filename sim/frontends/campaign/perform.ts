@@ -11,7 +11,6 @@ import {
   failedRunOf,
   failureOf,
   firstLimit,
-  joinedSettings,
   retesting,
   violatedIn,
   withSettings,
@@ -148,12 +147,12 @@ function confirmedBatch(
   };
   return retesting(target, onRun, async (subject, added) => {
     const known = confirmations(written);
-    const limits = { isOver: neverStops, isOutOfTime: neverStops };
+    const limits = { isOutOfTime: neverStops };
     const confirmation = known.get(subject.text) ?? new Confirmation(subject, limits);
     known.set(subject.text, confirmation);
     const played = await runBatch(job, { ...target, subject }, confirmation, onRun);
     if (subject === target.subject) return played;
-    return { ...played, settings: joinedSettings(job.settings ?? {}, added) };
+    return { ...played, settings: { ...job.settings, ...added } };
   });
 }
 

@@ -99,12 +99,11 @@ export class Planner {
     while (actions.length < roundBatches && this.runsLeft > 0 && plans.length > 0) {
       const plan = Share.next(plans);
       const arm = Share.next(plan.arms);
-      const { file, batchEvents, settings } = plan.target;
+      const { file, batchEvents } = plan.target;
       const fitting = Math.ceil(batchEvents / Math.max(MIN_RUN_EVENTS, arm.events / arm.runs));
       const runs = Math.min(fitting, this.batchRunsMax, this.runsLeft);
       const { level } = plan.states;
-      const batch = { file, arm: arm.name, seed: `${stem}-${plan.batches++}`, runs, level };
-      const job = { ...batch, ...(settings && { settings }) };
+      const job = { file, arm: arm.name, seed: `${stem}-${plan.batches++}`, runs, level };
       this.runsLeft -= runs;
       this.open.set(idOf(job), { job, plan, arm, outcome: null });
       actions.push({ type: 'submit', job, isUrgent: false });

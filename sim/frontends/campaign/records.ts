@@ -24,7 +24,6 @@ const stopCode = z.custom<StopCode>((code) => typeof code === 'string');
 
 /** What a check has added to a scenario, because the simulator had changed a result. */
 const settings = z.object({
-  separate: z.array(text).readonly().exactOptional(),
   hostDetails: z.literal(true).exactOptional(),
 });
 
@@ -44,7 +43,6 @@ const target = z.object({
   bounds: text,
   /** The parsed scenario, because its file may be gone at report time. Older campaigns lack it. */
   scenario: z.custom<Scenario>((value) => scenarioParts.safeParse(value).success).optional(),
-  settings: settings.exactOptional(),
 });
 
 export const manifestSchema = z.object({

@@ -4,7 +4,7 @@ import { failureId } from '../../engine/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import type { Reason } from '../../reasons/index.ts';
 import { Confirmation, failedRunOf, Regressions } from '../../pipeline/index.ts';
-import { regressionsFirst, retesting, SearchTotals, withSettings } from '../../pipeline/index.ts';
+import { regressionsFirst, retesting, SearchTotals } from '../../pipeline/index.ts';
 import type { Failure } from '../../play/index.ts';
 import { readTrace } from '../../trace/index.ts';
 import { traceOf } from './finding-trace.ts';
@@ -34,12 +34,11 @@ export function regressionFolder({ regressions }: Manifest, file: string): strin
 export async function tryRegressions(manifest: Manifest, host: RegressionHost): Promise<Entry[]> {
   const { seed, targets } = manifest;
   const entries: Entry[] = [];
-  for (const { file, settings = {} } of targets) {
+  for (const { file } of targets) {
     const folder = regressionFolder(manifest, file);
     if (folder === undefined) continue;
     const subject = await host.open(file);
-    const target = { subject: withSettings(subject, settings, seed), seed };
-    const { totals, failures } = await retesting(target, host.tell, (tested) =>
+    const { totals, failures } = await retesting({ subject, seed }, host.tell, (tested) =>
       askFiles(folder, tested, seed, host),
     );
     for (const [run, failure] of failures.entries()) {

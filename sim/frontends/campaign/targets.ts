@@ -1,7 +1,7 @@
 /** The scenarios that a campaign searches, and how it divides their runs into batches. */
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { boundsText, expectsViolation, searchFor, settingsFor } from '../../pipeline/index.ts';
+import { boundsText, expectsViolation, searchFor } from '../../pipeline/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { nodeKindOf, type Scenario } from '../../scenario/index.ts';
 import { maskedValue, secretHider } from '../../support/io/index.ts';
@@ -24,11 +24,9 @@ export async function targetOf(
   subject: Subject,
   seed: string,
   strategy?: string,
-  tell: (line: string) => void = () => {},
 ): Promise<Target> {
   const target = { subject, seed, ...(strategy !== undefined && { strategy }) };
   const search = searchFor(target);
-  const settings = await settingsFor(target, tell);
   const { arms, later = [], bySeed, scout, blocks } = search.portfolio;
   return {
     file,
@@ -51,7 +49,6 @@ export async function targetOf(
     probes: (search.probes ?? []).map(({ id, title }) => ({ id, title })),
     bounds: boundsText(subject, search),
     scenario: forReports(subject.scenario),
-    ...(Object.keys(settings).length > 0 && { settings }),
   };
 }
 

@@ -36,7 +36,7 @@ export function confirmCounterexample(value: Run, canWait: boolean): Promise<voi
 function failedRunIn(run: Run): FailedRun | null {
   const { subject, seed, violation } = run;
   if (run instanceof GeneratedScenario)
-    return violation && failedSeed({ subject, seed, violation, events: run.run.events });
+    return violation && failedSeed({ subject, seed, violation });
   const failure = run.minimized?.failure ?? run.caught();
   return failure && failedRunOf(failure);
 }

@@ -3,8 +3,8 @@ import { warningIdsIn, type Violation, type World } from '../../engine/index.ts'
 import { tallyRun, type Tally } from '../../evidence/index.ts';
 import { perSubject, type Subject } from '../../load/run/index.ts';
 import { messagesOf, type Reason } from '../../reasons/index.ts';
-import { EARLY_RUNS, joinedVerdict, withOptions } from '../../pipeline/index.ts';
-import type { EarlyRun, Recording, Verdict } from '../../pipeline/index.ts';
+import { joinedVerdict, withOptions } from '../../pipeline/index.ts';
+import type { Recording, Verdict } from '../../pipeline/index.ts';
 import type { Search } from '../../search/index.ts';
 import { maskSecrets } from '../../support/io/index.ts';
 
@@ -49,8 +49,6 @@ export function droppedBy({ hasReadViolation, refuted, unread, cutBy }: Use): st
 interface RepeatableRun {
   readonly subject: Subject;
   readonly seed: string;
-  /** The faults that a search has drawn for it. */
-  readonly timeline?: EarlyRun['timeline'];
   /** Records the same run of a changed subject. */
   record(changed: Subject): Recording | null;
 }
@@ -73,8 +71,6 @@ export class Evidence {
   readonly gaps = new Map<string, Reason>();
   /** By the id of a warning, the first run that had it. */
   readonly warnedIn = new Map<string, RepeatableRun>();
-  /** The first runs, for the check of shared packages. */
-  readonly earlyRuns: (EarlyRun & { readonly subject: Subject })[] = [];
   /** Called with each run that is added. */
   onRun: ((world: World) => void) | undefined;
   /** The plugin makes the test strict, whatever the arbitrary's options are. */
@@ -106,9 +102,6 @@ export class Evidence {
 
   addRun(run: RepeatableRun, world: World): void {
     this.onRun?.(world);
-    const { subject, timeline } = run;
-    if (this.earlyRuns.length < EARLY_RUNS)
-      this.earlyRuns.push({ subject, seed: world.config.seed, timeline });
     tallyRun(this.asJudged(run.subject), world, this.tally);
     for (const id of warningIdsIn(world)) if (!this.warnedIn.has(id)) this.warnedIn.set(id, run);
   }

@@ -122,7 +122,7 @@ export class SeededRuns {
       const failure = this.play(changed, strategy, runSeed, new Evidence(evidence.source)).caught();
       return failure && recordFailure(shrinkWarningNow(failure));
     };
-    evidence.addRun({ subject: untuned, seed: String(runSeed), timeline, record }, world);
+    evidence.addRun({ subject: untuned, seed: String(runSeed), record }, world);
     evidence.tally.searched = (evidence.tally.searched ?? 0) + 1;
     const subject = tuned(untuned, worldSeed);
     const tell = (): RecordedRun => {

@@ -1,10 +1,10 @@
 /** The verdict of a property for which fast-check has no counterexample. */
 import type * as fc from 'fast-check';
-import { addFact, handlersDoNotThrow, runFact } from '../../engine/index.ts';
+import { addFact, handlersDoNotThrow } from '../../engine/index.ts';
 import { addTally, coveredBy, coveredText, judgedIn } from '../../evidence/index.ts';
 import { missingFieldReason, tallyRun, type Tally } from '../../evidence/index.ts';
 import { askedBy, described, messagesOf, reason, type Reason } from '../../reasons/index.ts';
-import { doubtAboutPass, extraRuns, failureOf, joinedVerdict } from '../../pipeline/index.ts';
+import { extraRuns, failureOf, joinedVerdict } from '../../pipeline/index.ts';
 import { saveWarning, stoppingAt, verdictOf, withWarningRuns } from '../../pipeline/index.ts';
 import type { Verdict, WarningRun } from '../../pipeline/index.ts';
 import { passedFaultModelNote } from '../../report/index.ts';
@@ -67,8 +67,6 @@ class Group {
     this.isStrict = strict ?? this.first.source.subject.scenario.strict ?? false;
     this.out = out;
     for (const { tally } of all) addTally(this.tally, tally);
-    const doubt = doubtAboutSharing(all);
-    if (doubt !== null) addFact(this.tally, runFact('unconfirmed', doubt));
   }
 
   verdict(): Verdict {
@@ -145,14 +143,6 @@ function printCovered(
       passedFaultModelNote(first.source.subject.scenario, coveredBy(tally)) ?? [],
   );
   for (const note of new Set(notes)) console.warn(note);
-}
-
-/** Generated scenarios differ, so only the runs of the first one are repeated. */
-function doubtAboutSharing(group: readonly Evidence[]): string | null {
-  const runs = group.flatMap(({ earlyRuns }) => earlyRuns);
-  const subject = runs[0]?.subject;
-  const ofSubject = runs.filter((run) => run.subject === subject);
-  return subject === undefined ? null : doubtAboutPass(subject, ofSubject);
 }
 
 function askedButUntested(asked: readonly string[], tally: Tally): Reason[] {

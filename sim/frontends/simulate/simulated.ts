@@ -283,23 +283,20 @@ async function scenarioOf(
     ...(workload && options.strict === false && { strict: false }),
   };
   const draft = movedDraft(Draft.of(scenario), folder, '.');
-  const open = async () => {
-    const known = await withCluster(cluster, catalogue, undefined, {
-      adapter_workload: workload,
-    }).catch(refused);
-    const read = readSubject(draft, 'scenario.yaml', known);
-    if (read.ok) return read.open;
-    // The user has never seen this scenario, so its lines mean nothing to them.
-    throw invalidOptionsError(read.problems.map(({ message }) => message));
-  };
-  const unchecked = await open();
+  const known = await withCluster(cluster, catalogue, undefined, {
+    adapter_workload: workload,
+  }).catch(refused);
+  const read = readSubject(draft, 'scenario.yaml', known);
+  // The user has never seen this scenario, so its lines mean nothing to them.
+  if (!read.ok) throw invalidOptionsError(read.problems.map(({ message }) => message));
+  const unchecked = read.open;
   checkEndedIds(unchecked);
   const began = realMs();
   // A seed reproduces a run only if the programs are deterministic.
-  const opened = await openRepeatable(unchecked, open).catch((error: unknown) => {
+  const opened = await openRepeatable(unchecked).catch((error: unknown) => {
     if (!(error instanceof ModuleError)) throw error;
     // A rule throws before any fault. The search hits the same error, and reports it with a seed.
-    return open().then((subject) => ({ ok: true, open: subject }) as const);
+    return { ok: true, open: unchecked } as const;
   });
   if (opened.ok) return { subject: opened.open, checkMs: realMs() - began };
   throw new SimulationError(opened.problems.map(({ message }) => message).join('\n'));

@@ -9,7 +9,6 @@ import {
   runWhile,
 } from '../../programs/cluster/index.ts';
 import { PROBED, sendInput, unknownHostText, watchReads } from '../../programs/cluster/index.ts';
-import { alonePackages, EVERY_PACKAGE, setAlonePackages } from '../../programs/cluster/index.ts';
 import type { Process, Reads, Served, Sighting } from '../../programs/cluster/index.ts';
 import { ClientSource, openPrograms } from '../simulate/index.ts';
 import { runInSlices } from '../../trace/index.ts';
@@ -116,13 +115,7 @@ export class Probe {
   static async open(options: object, caller: string): Promise<Probe> {
     const client = new ClientSource(CLIENT);
     const quiet = { faults: [], machine: 'mild', duration: '3m', clients: 1, client };
-    // Without requests, nothing shows which packages keep state. A shared Passport would call the
-    // strategies of the instance that `routesOf` replays.
-    const alone = alonePackages();
-    setAlonePackages([EVERY_PACKAGE]);
-    const subject = await openPrograms({ ...probed(options), ...quiet }, caller).finally(() =>
-      setAlonePackages(alone),
-    );
+    const subject = await openPrograms({ ...probed(options), ...quiet }, caller);
     const probe = new Probe();
     const begin = (world: World) => {
       probe.world = world;

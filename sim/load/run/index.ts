@@ -1,7 +1,7 @@
 /** One scenario, from its text to a subject that can run. */
 export { lateServersOf, openAsWritten, openScenario, withReady } from './open.ts';
 export { obstacleWarning } from './obstacles.ts';
-export { findStateful, openRepeatable } from './repeatable.ts';
+export { openRepeatable } from './repeatable.ts';
 export { perSubject, readSubject, subject, subjectOf } from './subject.ts';
 export { changed, draftOf, tryChanged, withDraft, withFields } from './subject.ts';
 export type { ProtocolModule, Subject, SubjectInput } from './subject.ts';

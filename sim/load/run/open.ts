@@ -1,7 +1,7 @@
 /** Turns the text of a scenario into a runnable subject. */
 import { basename, dirname } from 'node:path';
 import { FAULTY_SHARE } from '../../faults/index.ts';
-import { Draft, nodeKindOf, prepare, PROGRAMS, setting } from '../../scenario/index.ts';
+import { Draft, nodeKindOf, PROGRAMS, setting } from '../../scenario/index.ts';
 import type { Catalogue } from '../../scenario/index.ts';
 import { completeText, type Completing } from './complete.ts';
 import { openRepeatable } from './repeatable.ts';
@@ -82,11 +82,8 @@ async function openText(
   // Rewriting the paths does not change the programs, so they need not be bundled again.
   if (here !== draft && scenario.protocol !== PROGRAMS)
     return openAsWritten(here.text, name, known);
-  const open = withFields(read.open, withDraft({ file: name, remarks: [] }, here));
-  if (skipsCheck || nodeKindOf(open).fingerprint === undefined) return { ok: true, open };
-  return openRepeatable(open, async () => {
-    const others = { catalogue: await catalogueFor(text, file, known) };
-    const prepareRun = (seed: string) => prepare(scenario, { seed, ...others });
-    return withFields(open, { ...others, prepare: prepareRun });
-  });
+  const open = withFields(read.open, withDraft({ file: name }, here));
+  return skipsCheck || !nodeKindOf(open).isCheckedByReplay
+    ? { ok: true, open }
+    : openRepeatable(open);
 }

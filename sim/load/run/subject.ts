@@ -27,8 +27,6 @@ export interface Subject {
   readonly catalogue: Catalogue;
   /** The paths of the options that the scenario left unset and a search has tuned. */
   readonly tunedOptions?: readonly (readonly string[])[];
-  /** Notes from opening the scenario, for verbose output. */
-  readonly remarks?: readonly string[];
   /** Creates a fresh world configuration for one run. */
   prepare(seed: string): Prepared;
 }

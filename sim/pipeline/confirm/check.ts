@@ -7,8 +7,6 @@ export interface Limits {
   readonly signal?: AbortSignal | undefined;
   /** Whether the time for searching is over. */
   readonly isOutOfTime?: (() => boolean) | undefined;
-  /** Whether not even a single run may be repeated. */
-  readonly isOver?: () => boolean;
   /** Other threads may have made the runs. */
   readonly hasThreads?: boolean;
   readonly tell?: (line: string) => void;

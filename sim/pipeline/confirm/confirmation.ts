@@ -7,10 +7,9 @@ import { disappearsWith, failedRunOf, type FailedRun } from './failed-run.ts';
 import { hostMath } from './host-math.ts';
 import { realNode } from './real-node.ts';
 import { Retest, withSettings } from './retest.ts';
-import { sharing } from './sharing.ts';
 import { perform, performNow, type Steps } from './steps.ts';
 
-const CHECKS: readonly Check[] = [sharing, hostMath, realNode];
+const CHECKS: readonly Check[] = [hostMath, realNode];
 
 /** Confirms the failures of one test. */
 export class Confirmation {

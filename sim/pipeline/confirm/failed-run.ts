@@ -3,10 +3,11 @@ import { failureId, stepsAside, type Violation } from '../../engine/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { runInSlices } from '../../trace/index.ts';
 import { play, type Failure } from '../../play/index.ts';
-import type { RepeatedRun } from './stateful.ts';
 import type { Steps } from './steps.ts';
 
-export interface FailedRun extends RepeatedRun {
+export interface FailedRun {
+  readonly subject: Subject;
+  readonly seed: string;
   readonly violation: Violation;
   /** The test expects the failure or knows it, so a doubt about it only warns. */
   readonly isAccepted?: boolean;
@@ -18,13 +19,13 @@ const SLICE_EVENTS = 128;
 
 /** A run of a search, or of a regression file. */
 export function failedRunOf(failure: Failure, signal?: AbortSignal): FailedRun {
-  const { subject, seed, timeline, violation, steps } = failure;
+  const { subject, seed, violation } = failure;
   const isInterrupted = (): boolean => signal?.aborted === true;
   function* repeat(other: Subject): ReturnType<FailedRun['repeat']> {
     const played = yield* play({ ...failure, subject: other }, {}, isInterrupted);
     return isInterrupted() ? undefined : played?.world.violation;
   }
-  return { subject, seed, timeline, violation, events: steps.length, repeat };
+  return { subject, seed, violation, repeat };
 }
 
 /** The run that a scenario and its seed define. */

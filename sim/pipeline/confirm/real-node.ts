@@ -62,8 +62,7 @@ export const realNode: Check = {
   },
   *confirm({ violation }, circumstances) {
     const { test, canWait } = circumstances;
-    // Only programs on the simulated Node.js have a list of shared packages.
-    if (!canWait) return nodeKindOf(test).sharedPackages === undefined ? null : NOT_TRIED;
+    if (!canWait) return nodeKindOf(test).isCheckedByReplay ? NOT_TRIED : null;
     yield* awaited(confirmCrash(test, violation, circumstances));
     return null;
   },

@@ -2,20 +2,15 @@
 import { NotSimulatedError } from '../../engine/index.ts';
 import { changed, withFields, type Subject } from '../../load/run/index.ts';
 import { nodeKindOf, setting } from '../../scenario/index.ts';
-import { withSeparate } from './stateful.ts';
 
-/** Settings that make a test more faithful, but slower or less portable. Campaigns store them. */
+/** Settings that make a test more faithful, but less portable. Campaigns store them. */
 export interface Settings {
-  /** Each process evaluates these packages itself. */
-  readonly separate?: readonly string[];
   /** Programs get the host's `Math`. */
   readonly hostDetails?: true;
 }
 
 export function withSettings(subject: Subject, settings: Settings, seed: string): Subject {
-  const { separate = [], hostDetails } = settings;
-  const apart = separate.length === 0 ? subject : withSeparate(subject, separate);
-  return hostDetails ? withHostMath(apart, seed) : apart;
+  return settings.hostDetails ? withHostMath(subject, seed) : subject;
 }
 
 /** A mapping cannot say `mild`, so it states each behaviour of such a machine. */
@@ -41,11 +36,6 @@ export class Retest extends Error {
   }
 }
 
-export function joinedSettings(settings: Settings, more: Settings): Settings {
-  const separate = [...new Set([...(settings.separate ?? []), ...(more.separate ?? [])])];
-  return { ...settings, ...more, ...(separate.length > 0 && { separate }) };
-}
-
 /** `test` gets the subject, and the settings that have been added to it. */
 export async function retesting<Result>(
   first: { readonly subject: Subject; readonly seed: string },
@@ -57,7 +47,7 @@ export async function retesting<Result>(
       return await test(withSettings(first.subject, settings, first.seed), settings);
     } catch (error) {
       if (!(error instanceof Retest)) throw error;
-      const next = joinedSettings(settings, error.settings);
+      const next = { ...settings, ...error.settings };
       // The changes of a regression file may undo a setting.
       if (JSON.stringify(next) === JSON.stringify(settings))
         throw new NotSimulatedError(error.remedy);

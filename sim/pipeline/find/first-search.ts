@@ -1,6 +1,5 @@
 /** A test's search for its first failure, within its time. */
 import type { Reason } from '../../reasons/index.ts';
-import { SharingCheck } from '../confirm/sharing.ts';
 import type { Deadline } from '../deadline.ts';
 import { drive } from '../../support/io/index.ts';
 import { searchFor, type Target } from '../target.ts';
@@ -32,18 +31,16 @@ export async function searchFirst(
     cutOf(totals, budget, limit, deadline.spentMs(), startMs);
   const wouldPass = (totals: SearchTotals): boolean =>
     totals.runs > 0 && testVerdict(test, totals, [], cutAt(totals)).outcome === 'passed';
-  const sharing = new SharingCheck(target.subject, deadline, listener.tell);
   let hasEnough = false;
   const isEnough: IsEnough = (soFar) => {
     hasEnough ||= limit !== null && deadline.spentMs() >= passingMs(limit) && wouldPass(soFar());
-    return hasEnough || sharing.hasFoundState;
+    return hasEnough;
   };
   const finder = new WitnessFinder(target, { test, listener, deadline });
   await finder.beforeSearch();
   const watched: SearchOptions = {
     ...options,
     afterPart: (soFar) => finder.afterBlock(soFar),
-    onEarlyRun: (run) => sharing.afterRun(run),
     onWorld(world, run) {
       // A run has its first pause soon after its start.
       startMs ??= world.config.startSeed === undefined ? 0 : deadline.spentMs();
@@ -61,7 +58,6 @@ export async function searchFirst(
   totals.witnesses = finder.witnesses;
   if (hasEnough || deadline.isOutOfTime()) totals.cut = cutAt(totals);
   if (totals.found === null) await makeExtraRuns(target, test, totals);
-  await sharing.conclude(totals.found === null);
   listener.onSearched?.(totals);
   return totals;
 }

@@ -9,7 +9,6 @@ import { finish, mix, mixString } from '../../engine/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { nodeKindOf, searchedModelOf } from '../../scenario/index.ts';
 import { BLOCK, shapeOf, type Search } from '../../search/index.ts';
-import { EARLY_RUNS } from './totals.ts';
 
 /** The arguments that make `fc.assert` start at a given run. */
 export interface FastCheckPlace {
@@ -79,13 +78,15 @@ export function hasDrawnSeed(target: Seeded, run: number): boolean {
   return !sharesStarts(target) && run !== addedOutage(target)?.run;
 }
 
+const DOZEN = 12;
+
 /** If none of the first dozen drawn seeds has the outage of seconds, the last of them gives way. */
 function addedOutage({ subject, seed }: Seeded): { run: number; seed: number } | null {
   const model = searchedModelOf(subject.scenario);
   const victims = model?.kill ?? model?.['error-reply'];
   if (victims === undefined || nodeKindOf(subject).isWrite === undefined) return null;
   const drawn = drawnRunSeeds(seed);
-  const runs = Array.from({ length: EARLY_RUNS }, (_, run) => run);
+  const runs = Array.from({ length: DOZEN }, (_, run) => run);
   if (runs.some((run) => shapeOf(String(drawn(run))).hasBriefOutage)) return null;
   const run = runs.length - 1;
   let next = drawn(run);

@@ -1,5 +1,5 @@
 /** Runs the parts of a search, on several threads if asked, until a run fails. */
-import { unlessKnown, warningIdsIn, type Violation, type World } from '../../engine/index.ts';
+import { warningIdsIn, type Violation, type World } from '../../engine/index.ts';
 import { drive, RunError, UsageError } from '../../support/io/index.ts';
 import { addTally, type Tally } from '../../evidence/index.ts';
 import {
@@ -11,14 +11,14 @@ import {
 } from '../../load/run/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
 import { BLOCK, runBatch, SHAPE_CYCLE } from '../../search/index.ts';
-import type { Found, IsWanted, Probe, RunTimeline, Search } from '../../search/index.ts';
+import type { Found, IsWanted, Probe, Search } from '../../search/index.ts';
 import { inOrder, type Jobs, type Perform, type Task } from '../../support/threads/index.ts';
 import { isRepeatOf, type SeenFailure } from './grouping.ts';
 import { endsSearch, firstLimit, isLimit, limitedRun, MOST_LIMITED_RUNS } from './limited-runs.ts';
 import type { LimitedRun } from './limited-runs.ts';
 import { assertListed } from '../verdict/listed.ts';
 import { countParts, firstRunFor, partAt, type Division } from './thread-parts.ts';
-import { EARLY_RUNS, SearchTotals, type EarlyRun, type PartResult } from './totals.ts';
+import { SearchTotals, type PartResult } from './totals.ts';
 import { withChosenSeeds } from './run-seeds.ts';
 import { withAttacks } from './search-harm.ts';
 import { searchFor, type Target } from '../target.ts';
@@ -41,8 +41,6 @@ export interface SearchOptions {
   readonly afterPart?: (totals: SearchTotals) => Promise<void>;
   /** Called within and after the runs in this thread, with the number of the run. */
   readonly onWorld?: (world: World, run: number) => void;
-  /** Called in order for the first runs of all threads that pass. The search waits for it. */
-  readonly onEarlyRun?: ((run: EarlyRun) => Promise<void>) | undefined;
   /** Called when a worker dies. `part` names its runs, which this thread repeats. */
   readonly onDeath?: (why: string, part: string | null) => void;
   /** Called for each run in this thread. Returns whether its violation ends the search. */
@@ -105,7 +103,6 @@ export async function search(
       mustStop: (run) => run > firstFailing || isOver(run > 0),
       settle: settlerOf(target.subject),
       skipsLimits: true,
-      onEarlyRun: jobs.threads === 1 ? options.onEarlyRun : undefined,
       onTally(tally) {
         // With several threads, a part counts only once those before it have ended.
         if (jobs.threads === 1) ofBlock = tally;
@@ -126,7 +123,6 @@ export async function search(
   for await (const part of parts) {
     totals.take(part);
     ofBlock = {};
-    for (const run of part.earlyRuns ?? []) await options.onEarlyRun?.(run);
     options.onProgress?.(totals);
     await options.afterPart?.(totals);
     // The work must end the search at the same run as if one thread had made the whole block.
@@ -169,7 +165,7 @@ export const task: Task<Input, PartResult> = {
   },
 };
 
-interface Hooks extends Pick<SearchOptions, 'isWanted' | 'onWorld' | 'onEarlyRun'> {
+interface Hooks extends Pick<SearchOptions, 'isWanted' | 'onWorld'> {
   /** Whether to abandon the run with this number. */
   readonly mustStop?: (run: number) => boolean;
   /** Gets the tally of the current part after each run. */
@@ -181,9 +177,7 @@ interface Hooks extends Pick<SearchOptions, 'isWanted' | 'onWorld' | 'onEarlyRun
 
 function partRunner(search: Search, input: Input, hooks: Hooks): Perform<PartResult> {
   const { mustStop = () => false, isWanted = () => true, settle, skipsLimits } = hooks;
-  const { onWorld, onTally, onEarlyRun } = hooks;
-  const earlyRuns: EarlyRun[] = [];
-  let latestTimeline: RunTimeline | undefined;
+  const { onWorld, onTally } = hooks;
   let next = 0;
   let warnedIn = new Map<string, number>();
   let limited: LimitedRun[] = [];
@@ -197,8 +191,6 @@ function partRunner(search: Search, input: Input, hooks: Hooks): Perform<PartRes
     },
     count(world, tally) {
       latest = [world, next - 1];
-      if (next <= EARLY_RUNS && unlessKnown(world.violation) === null)
-        earlyRuns.push({ seed: world.config.seed, timeline: latestTimeline });
       search.count?.(world, tally);
       onTally?.(tally);
       for (const id of warningIdsIn(world)) if (!warnedIn.has(id)) warnedIn.set(id, next - 1);
@@ -213,14 +205,12 @@ function partRunner(search: Search, input: Input, hooks: Hooks): Perform<PartRes
   };
   const afterRun: IsWanted = (run, violation, timeline) => {
     next = run + 1;
-    latestTimeline = timeline;
     if (!isWanted(run, violation, timeline) || violation === null) return false;
     return !input.seen.some((one) => isRepeatOf(one, violation, timeline));
   };
   const between = (): Promise<void> | null => {
     if (latest !== undefined) onWorld?.(...latest);
-    const early = onEarlyRun && earlyRuns.shift();
-    return early ? onEarlyRun(early).then(() => settle() ?? undefined) : settle();
+    return settle();
   };
   return async (index, tick) => {
     const { from, to } = partAt(index, input, search.portfolio);
@@ -234,7 +224,7 @@ function partRunner(search: Search, input: Input, hooks: Hooks): Perform<PartRes
     try {
       const part = await drive({ next: () => playing.next(goesOn()) }, between, tick);
       await between();
-      return { ...part, warnedIn, limited, earlyRuns: earlyRuns.splice(0) };
+      return { ...part, warnedIn, limited };
     } catch (error) {
       if (error instanceof UsageError) throw error;
       throw errorOfRun(error, next, search, input);

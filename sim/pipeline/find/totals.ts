@@ -1,21 +1,11 @@
 /** The totals of a search so far, added up block by block. */
 import { addTally, type Tally } from '../../evidence/index.ts';
 import type { Reason } from '../../reasons/index.ts';
-import type { Account, Exploration, Found, RunTimeline } from '../../search/index.ts';
+import type { Account, Exploration, Found } from '../../search/index.ts';
 import type { Witness } from '../witness/witness.ts';
 import type { LimitedRun } from './limited-runs.ts';
 
-/** This many runs at the start of a search are listed, so that a check can repeat one. */
-export const EARLY_RUNS = 12;
-
-export interface EarlyRun {
-  readonly seed: string;
-  readonly timeline: RunTimeline | undefined;
-}
-
 export interface PartResult extends Exploration {
-  /** Those that `onEarlyRun` has not got yet. */
-  readonly earlyRuns?: readonly EarlyRun[];
   /** By the id of a warning, the number of the first run that had it. */
   readonly warnedIn?: ReadonlyMap<string, number>;
   readonly limited?: readonly LimitedRun[];

@@ -10,9 +10,7 @@ export type Changes = Readonly<Record<string, unknown>>;
 
 /** These describe the run. */
 export const OF_RUN = `duration faults random_faults schedule after_schedule calls slow_nodes
-  checked_until kept_requests separate_packages maelstrom.operations workload.requests`.split(
-  /\s+/,
-);
+  checked_until kept_requests maelstrom.operations workload.requests`.split(/\s+/);
 /** These and the sections describe the test, whose later changes have priority. */
 const OF_TEST = `machine load invariants consistency_requirement beyond_tolerance
   maelstrom.node_count maelstrom.concurrency`.split(/\s+/);
@@ -53,16 +51,12 @@ export function asEdits(changes: Changes): Edit[] {
   );
 }
 
-/** A file's ended checks and separate packages add to those of its test, and undo none. */
+/** A file's ended checks add to those of its test, and undo none. */
 export function withLimitsOf(test: Subject, saved: Subject): Subject {
-  const { checked_until: ends = {}, separate_packages: separate = [] } = saved.scenario;
+  const { checked_until: ends = {} } = saved.scenario;
   const edits: Edit[] = Object.entries(test.scenario.checked_until ?? {})
     .filter(([id, us]) => us < (ends[id] ?? Infinity))
     .map(([id]) => ({ path: ['checked_until', id], value: draftOf(test).at('checked_until', id) }));
-  const missing = test.scenario.separate_packages?.filter((name) => !separate.includes(name)) ?? [];
-  if (missing.length > 0) {
-    edits.push({ path: ['separate_packages'], value: [...separate, ...missing] });
-  }
   return edits.length === 0 ? saved : changed(saved, edits);
 }
 

@@ -68,8 +68,6 @@ export interface Cluster {
   readonly finally?: Finally | undefined;
   /** Whether faults wait until the programs are ready. */
   readonly hasPhases?: boolean;
-  /** False: each process of the user's programs evaluates its packages itself. */
-  readonly sharesPackages?: boolean;
   /** Builds the nodes from one spec for each program, in place of `count`. */
   readonly arrange?: (specs: readonly NodeSpec[]) => NodeSpec[];
 }
@@ -156,16 +154,6 @@ function restartOf(config: ProgramConfig): number | null {
   return isFilePath(run) || isCommand(run) || run === CLIENT ? null : 1000;
 }
 
-function sharedPackagesOf(specs: readonly NodeSpec[]): Map<string, string[]> {
-  const byHost = new Map<string, string[]>();
-  for (const { id, versions } of specs) {
-    const own = versions.flatMap((one) => (one.isStandIn ? [] : [...(one.before ?? []), one]));
-    const names = own.flatMap(({ shared }) => Array.from(shared?.packages ?? []));
-    if (names.length > 0) byHost.set(id, names);
-  }
-  return byHost;
-}
-
 /** Whatever a run reports is checked. The source only tells whether silence is worth a mention. */
 function onDemandUnless(isExpected: boolean, checks: readonly Invariant[]): readonly Invariant[] {
   return isExpected ? checks : checks.map((one) => ({ ...one, isOnDemand: true }));
@@ -188,7 +176,7 @@ export async function programsEntry(
   const names = Object.keys(programs);
   const specs: NodeSpec[] = [];
   const [engines, executables] = [new Set<string>(), new Set<string>()];
-  // Sequential, because all programs evaluate their packages in the same realm.
+  // Sequential, because all programs evaluate their shared files in the same realm.
   for (const [program, config] of Object.entries(all)) {
     const ids = hostNames({ [program]: config });
     const visible = program === setup?.name ? all : programs;
@@ -220,7 +208,7 @@ export async function programsEntry(
       const given = { program, config, file: version, name, steps: own, mounts: mounted };
       if (config.run === CLIENT) versions.push(asClient(await compileProgram(version)));
       else if (isFilePath(config.run) || isCommand(config.run))
-        versions.push(await ownExecutable({ ...given, sharesPackages: cluster.sharesPackages }));
+        versions.push(await ownExecutable(given));
       else versions.push(await compileStandIn(version));
     }
     const restartMs = restartOf(config);
@@ -284,11 +272,11 @@ export async function programsEntry(
   });
   const start: Pick<ProtocolEntry, 'configure' | 'awaitReady' | 'lateServers'> =
     cluster.hasPhases === true
-      ? phasesOf(specs, setupSpec, cluster, cache)
+      ? phasesOf(specs, setupSpec, cache)
       : cluster.arrange === undefined
         ? { lateServers: lateServersAmong(specs, cache) }
         : {};
-  const { fingerprint, ...kind } = programsKind(
+  const kind = programsKind(
     [...engines],
     cache,
     start.lateServers,
@@ -296,13 +284,10 @@ export async function programsEntry(
     specs.some(({ role }) => role?.server !== undefined),
     testsServers,
   );
-  const isCheckedFirst = fingerprint && !allOwnHave(specs, 'checksItself');
   return {
     name: PROGRAMS,
     description: 'ordinary programs, each on its own machine',
-    nodeKind: isCheckedFirst
-      ? { ...kind, fingerprint, sharedPackages: sharedPackagesOf(specs) }
-      : kind,
+    nodeKind: { ...kind, isCheckedByReplay: !allOwnHave(specs, 'checksItself') },
     create: () => protocol,
     optionsSchema: z.strictObject({}),
     options: () => ({}),

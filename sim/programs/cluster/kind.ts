@@ -75,13 +75,8 @@ export function programsKind(
       const { shown, operations, ended } = state as ProgramState;
       return [shown, operations.version, ended !== null];
     },
-    writtenBy: (state) => (state as ProgramState).life.lastTick.diskDigest ?? null,
     cache,
     tally: countsIn,
-    fingerprint(state) {
-      const { life, said, shown } = (state ?? {}) as Partial<ProgramState>;
-      return [life?.hash(0), said, shown];
-    },
   };
 }
 

@@ -20,11 +20,10 @@ interface Own {
   /** Set for a command, and for a file with a `cwd` or a container. */
   readonly steps: readonly Step[] | undefined;
   readonly mounts: Mounts;
-  readonly sharesPackages?: boolean | undefined;
 }
 
 export async function ownExecutable(own: Own): Promise<Executable> {
-  const { program, config, file, name, steps, mounts, sharesPackages } = own;
+  const { program, config, file, name, steps, mounts } = own;
   const { env, args, runtime } = config;
   if (isFilePath(config.run) && isForLinux(file)) {
     if (runtime !== undefined)
@@ -37,9 +36,7 @@ export async function ownExecutable(own: Own): Promise<Executable> {
   }
   // A command's processes share a disk, so all of them run on Linux if one has to.
   if (runtime === undefined && steps?.some(({ isInstalled }) => isInstalled) !== true)
-    return steps === undefined
-      ? compileProgram(file, { env, args }, undefined, sharesPackages)
-      : compileCommand(steps, sharesPackages);
+    return steps === undefined ? compileProgram(file, { env, args }) : compileCommand(steps);
   const all = [];
   for (const step of steps ?? [{ file, args, env, preloads: [], cwd: foldersOf(file)[0] }]) {
     const start =

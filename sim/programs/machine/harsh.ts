@@ -18,8 +18,6 @@ export type HostPlan = Readonly<Partial<Record<keyof MachinePlan, true | readonl
   readonly calls?: readonly PlannedCall[];
   /** The only ids for which `isRemoved` is false on this host. */
   readonly keptRequests?: readonly string[];
-  /** The packages that each process on this host evaluates itself, although they seem stateless. */
-  readonly separatePackages?: readonly string[];
   readonly load?: LoadPlan;
 };
 

@@ -30,14 +30,6 @@ export { findRoutes } from './served/routes.ts';
 export { PROBED, type Sighting } from './real/names.ts';
 export type { Realm } from './realm.ts';
 export { asHost, runtime } from './runtime.ts';
-export {
-  alonePackages,
-  EVERY_PACKAGE,
-  isKnownToRepeat,
-  rememberThatRepeats,
-  setAlonePackages,
-  takeSharedPackages,
-} from './sharing.ts';
 export { callSites, frameOf, isOwn, findWaits } from './waits.ts';
 export type { ReplicaCall, ReplicaReport } from './inside/phases/replica.ts';
 export type { ReplicaRequest, ReplicaSettings } from './inside/phases/replica.ts';

@@ -29,8 +29,7 @@ export async function replicasEntry(
   const run = config.adapter;
   const adapters = { [REPLICA]: { ...replica, run }, [NEWCOMER]: { ...newcomer, run } };
   const entry = await programsEntry(
-    // Sync engines keep stores and outboxes in their modules, and touch some only after a fault.
-    { ...cluster, programs: { ...programs, ...adapters }, sharesPackages: false },
+    { ...cluster, programs: { ...programs, ...adapters } },
     load,
     (spec) => (Object.hasOwn(adapters, spec.program) ? asReplica(spec, test) : spec),
   );

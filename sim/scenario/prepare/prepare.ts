@@ -77,7 +77,7 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
   const director =
     withTimeline(directorOf(scenario), drawnTimeline({ scenario, entry }, seed)) ??
     directorOfSchedule(scenario, entry, checked.invariants, steps);
-  const { programs, allowed_faults: stated } = scenario;
+  const { programs, allowed_faults: stated, kept_requests: keptRequests } = scenario;
   const machine = entry.nodeKind?.machine?.(scenario, seed);
   const maskSecrets = entry.nodeKind?.maskSecrets;
   const known = knownEntriesOf(scenario).map((one) => {
@@ -91,7 +91,7 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
     world: {
       seed,
       protocol,
-      options: machine ? { ...machine, ...hostPlansOf(scenario, entry) } : protocolOptions,
+      options: machine ? { ...machine, ...(keptRequests && { keptRequests }) } : protocolOptions,
       nodes: scenario.cluster_config.nodes,
       ...(entry.hosts === undefined ? {} : { hosts: entry.hosts }),
       clients: client === null ? null : clientsOf(scenario, client, history),
@@ -302,12 +302,4 @@ export function expectationOf({ expect }: Scenario): Expectation {
   if (expect === 'standstill') return { type: 'all', outcome: 'holds' };
   if (typeof expect === 'string') return { type: 'all', outcome: expect };
   return { type: 'each', of: new Map(Object.entries(expect)) };
-}
-
-/** What the plans of programs' machines hold besides their behaviours, each by host. */
-function hostPlansOf(scenario: Scenario, { nodeKind }: ProtocolEntry): object {
-  const { kept_requests: keptRequests, separate_packages: names } = scenario;
-  const hosts = [...(nodeKind?.sharedPackages?.keys() ?? [])];
-  const separatePackages = names && Object.fromEntries(hosts.map((host) => [host, names]));
-  return { ...(keptRequests && { keptRequests }), ...(separatePackages && { separatePackages }) };
 }

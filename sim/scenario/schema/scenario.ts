@@ -123,12 +123,6 @@ export const scenarioSchema = z
     load: clientLoad.optional(),
     calls: clientCalls.optional(),
     kept_requests: keptRequests.optional(),
-    separate_packages: z
-      .array(z.string())
-      .optional()
-      .describe(
-        'Each process evaluates these packages itself. A search adds those that keep state.',
-      ),
     checks: serviceChecks.optional(),
     quiet: duration
       .optional()

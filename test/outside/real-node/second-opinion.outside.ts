@@ -23,7 +23,7 @@ async function confirm(scenario: object, isOutOfTime = (): boolean => false): Pr
   const runs = '12345678'.split('').map((seed) => new GeneratedScenario(subject, seed));
   const { violation, seed = '' } = runs.find((run) => !run.holds()) ?? {};
   if (!violation) throw new Error('no run crashes');
-  const failed = failedSeed({ subject, seed, violation, events: Infinity });
+  const failed = failedSeed({ subject, seed, violation });
   return new Confirmation(subject, { isOutOfTime }).confirm(failed);
 }
 

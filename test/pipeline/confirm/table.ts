@@ -18,7 +18,6 @@ interface Scenario {
 
 export interface Row {
   readonly scenario: Scenario;
-  readonly faultModel?: object;
   readonly files: (isRight: boolean) => Files;
   readonly invariant: string;
   /** The outcome for the right and for the wrong program, and the entry points that have others. */
@@ -50,8 +49,8 @@ function withFile(words: string, folder = 'kept'): EntryPoint {
   };
 }
 
-/** It takes a fault model in place of a timeline, and paths that are relative to the test. */
-async function simulated({ scenario, faultModel = {} }: Row): Promise<Result> {
+/** It takes paths that are relative to the test. */
+async function simulated({ scenario }: Row): Promise<Result> {
   const { always, duration } = scenario;
   const rules = always && (await import(pathToFileURL(always).href));
   const programs = Object.fromEntries(
@@ -61,7 +60,7 @@ async function simulated({ scenario, faultModel = {} }: Row): Promise<Result> {
     ]),
   );
   const how = { runs: 14, seed: 1, out: `${resolve('out')}/` };
-  return called(() => simulate({ programs, duration, ...faultModel, ...rules, ...how }));
+  return called(() => simulate({ programs, duration, ...rules, ...how }));
 }
 
 function property(isAsync: boolean): EntryPoint {
@@ -115,45 +114,10 @@ export async function expectCell(row: Row, name: string, root: string): Promise<
 
 const properties = (outcomes: Outcomes) => ({ property: outcomes, 'async property': outcomes });
 
-/** Two workers each take an id once their server has failed, which is after the trial run. */
-function takingIds(rule: string, right: string, wrong: string) {
-  return {
-    scenario: {
-      programs: { db: { run: './db.cjs' }, worker: { run: './worker.cjs', count: 2 } },
-      faults: [{ at: '600ms', for: '100ms', kill: ['db'] }],
-      always: './rules.mjs',
-      duration: '1s',
-    },
-    faultModel: { faults: { kill: ['db'] } },
-    files: (isRight: boolean): Files => ({
-      'node_modules/ids/index.js': 'let count = 0; exports.next = () => ++count;',
-      'db.cjs': "require('net').createServer((one) => one.on('error', () => {})).listen(80);",
-      'worker.cjs': `const { observe } = require('schism/observe'), ids = require('ids');
-        observe({ id: 0 });
-        setInterval(() => {}, 2);
-        require('net').connect(80, 'db').on('error', () => {})
-          .on('close', () => observe({ id: ${isRight ? right : wrong} }));`,
-      'rules.mjs': `export const always = { ids: ${rule} };`,
-    }),
-    invariant: 'always/ids',
-    outcomes: ['passed', 'failed'] as const,
-  };
-}
-
 const interest = (rate: number): string =>
   `Array.from({ length: 384 }, (_, i) => [1000 * ${rate} ** i, Math.tanh(i / 70)]).join()`;
 
 export const rows: Readonly<Record<string, Row>> = {
-  'a shared package invents a bug': {
-    ...takingIds('({ worker }) => worker.every(({ id }) => !(id > 1))', 'ids.next()', '2'),
-    exceptions: properties(['inconclusive', 'failed']),
-    says: ['right', /shared the state of/],
-  },
-  'a shared package hides a bug': {
-    ...takingIds('({ worker: [a, b] }) => !a?.id || a.id !== b?.id', 'Math.random()', 'ids.next()'),
-    exceptions: properties(['passed', 'inconclusive']),
-    says: ['wrong', /shared the state of/],
-  },
   "Schism's Math differs in the last digit": {
     scenario: {
       programs: { bank: { run: './bank.cjs' } },

@@ -59,7 +59,6 @@ export function probesFor(kind: KindOfNodes): Readonly<Record<ScenarioKey, Probe
     },
     maelstrom: { value: { workload: 'echo', bin: './echo.cjs', node_count: 2 } },
     machine: { value: { slow_storage: true } },
-    separate_packages: { value: ['yaml'], read: (subject) => worldOf(subject).options },
     describe: { value: './describe.mjs', flags: ['-v'] },
     setup: { value: './throws.cjs' },
 

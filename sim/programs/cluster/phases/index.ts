@@ -23,9 +23,6 @@ interface Learned {
   readonly error?: Error;
 }
 
-/** A test opens its programs several times for the determinism check, but the setup runs once. */
-const learned = new WeakMap<object, Learned>();
-
 /** What a start without faults depends on, besides the programs. */
 const keyOf = (what: string, { network, disk, options, invariants }: WorldConfig) => [
   what,
@@ -70,7 +67,6 @@ function loadOf(specs: readonly NodeSpec[], { load: kind }: Scenario, seed: stri
 export function phasesOf(
   specs: readonly NodeSpec[],
   setup: NodeSpec | undefined,
-  cluster: object,
   cache: ResultCache,
 ): Pick<ProtocolEntry, 'configure' | 'awaitReady'> {
   awaitServers(specs);
@@ -97,8 +93,7 @@ export function phasesOf(
     configure(given, scenario) {
       const config = { ...given, ...shared };
       if (known === undefined) {
-        known = learned.get(cluster) ?? learn(plainWorld(config, scenario));
-        learned.set(cluster, known);
+        known = learn(plainWorld(config, scenario));
         apply(known.prepared);
         startup = new Startup(specs, new Set(known.silent));
       }

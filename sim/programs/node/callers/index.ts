@@ -87,7 +87,7 @@ function callbackTracking(tracker: Tracker, { shared }: Process): () => void {
   const ours = new WeakSet<object>();
   return () => {
     const it = runtime.current;
-    // The keeper of shared packages outlives the replay.
+    // The keeper of shared files outlives the replay.
     if (it === null || it === shared?.keeper || ours.has(Reflect.get(it, 'bound'))) return;
     const inner = it.bound.bind(it);
     const bound: typeof inner = (call, type, handle) => {

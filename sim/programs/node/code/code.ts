@@ -25,8 +25,6 @@ import { listObstacles } from './obstacles.ts';
 const standInsPath = fileURLToPath(new URL('../../stand-ins/', import.meta.url));
 /** Node treats a file without an extension, such as `bin/www`, as JavaScript. */
 const SCRIPT = /\.[cm]?[jt]sx?$|[\\/][^.\\/]+$/;
-/** NestJS and the ORMs load these on demand, too late for them to be shared. */
-const LOADED_LATE = new Set<string | null>(['express', 'pg']);
 const made = new Map<string, Code>();
 
 /** Returns the same `Code` until one of its files changes. */
@@ -41,7 +39,7 @@ export async function codeOf(file: string, realm: Realm, command?: Command): Pro
   return code;
 }
 
-/** For a class, whose loader cannot wait and shares no package. It resolves `external` itself. */
+/** For a class, whose loader cannot wait. It resolves `external` itself. */
 export function codeNow(file: string, realm: Realm, external: readonly string[]): Code {
   const code = new Code(realpathSync(file), realm);
   code.countsFunctions = true;
@@ -57,10 +55,8 @@ export class Code implements Sources {
   countsFunctions = false;
   /** Imports in the program's own files that cannot run in a simulation. */
   obstacles: readonly string[] = [];
-  /** The package files that the program's own files import. */
-  readonly imported = new Set<Source>();
-  /** Dependencies between packages, as pairs of importer and imported package. */
-  private readonly needs: (readonly [string, string])[] = [];
+  /** The files of Schism that it imports. They are evaluated once, for all of its processes. */
+  readonly shared = new Set<Source>();
   private readonly preloaded: readonly string[];
   readonly file: string;
   readonly readAt: number = Date.now();
@@ -108,10 +104,6 @@ export class Code implements Sources {
       isOwn(source) || imports(path).includes(observePath) ? [path] : [],
     );
   }
-  /** These packages, and all that depend on one of them. */
-  withDependents(packages: Iterable<string>): Set<string> {
-    return withDependents(packages, this.needs);
-  }
 
   async prepare(): Promise<void> {
     const { file, folders, listed, texts } = this;
@@ -129,15 +121,12 @@ export class Code implements Sources {
     }
     for (const start of starts) {
       this.ours.add(start);
-      this.imported.add(this.sourceAt(start));
+      this.shared.add(this.sourceAt(start));
     }
-    const inside = (this.waiting = new Set(built.inside));
-    for (const [from, to] of this.edges) {
-      const [who, what] = [this.sourceAt(from), this.sourceAt(to)];
-      if (inside.has(to) || (what.package === null && !what.isOurs)) continue;
-      if (who.package === null || inside.has(from)) this.imported.add(what);
-      else if (what.package !== null) this.needs.push([who.package, what.package]);
-      if (LOADED_LATE.has(what.package) && who.package !== what.package) this.imported.add(what);
+    this.waiting = new Set(built.inside);
+    for (const [, imported] of this.edges) {
+      const source = this.sourceAt(imported);
+      if (source.isOurs) this.shared.add(source);
     }
     this.compileOwn();
   }

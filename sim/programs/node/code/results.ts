@@ -31,7 +31,7 @@ function listRuntime(): string[] {
 export function resultCache(settings: unknown, programs: readonly Executable[]): ResultCache {
   const all = programs.flatMap((one) => [...(one.before ?? []), one]).map(({ inputs }) => inputs);
   const inputs = all.filter((one) => one !== undefined);
-  const host = [process.execPath, process.version, process.env['SCHISM_SHARE']];
+  const host = [process.execPath, process.version];
   return <Value>(key: unknown): CachedResult<Value> => {
     const name = JSON.stringify([key, host, settings, inputs.map((one) => one.name)]);
     const began = Date.now();

@@ -19,7 +19,7 @@ export function findHoldings(life: Process): Holdings {
   const hooks = new Hooks();
   const emitters = new Emitters(hooks);
   const responses = new Responses(hooks, emitters);
-  const pools = new Pools(hooks, life.shared?.keeper?.own.files);
+  const pools = new Pools(hooks);
   hooks.during(() =>
     life.replay?.(({ steady }) => {
       responses.sample();

@@ -50,10 +50,8 @@ export class Pools {
   private readonly pools = new Map<unknown, Pool>();
   private readonly prototypes = new Set<object>();
 
-  /** `shared`: the files that were evaluated once for all processes. */
-  constructor(hooks: Hooks, shared: ReadonlyMap<Source, Module> = new Map()) {
+  constructor(hooks: Hooks) {
     this.hooks = hooks;
-    for (const [source, module] of shared) this.watch(source, module);
     hooks.listen('onEvaluate', (source, module) => this.watch(source, module));
   }
 

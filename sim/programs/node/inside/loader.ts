@@ -13,7 +13,7 @@ import {
   REQUIRE_CACHE,
   takeShared,
 } from './module-cache.ts';
-import { findSubstitute, guardDriver, packageAt, removeKnownState } from './packages/index.ts';
+import { findSubstitute, guardDriver, packageAt } from './packages/index.ts';
 import { addOnProblem } from './packages/unsupported.ts';
 import { refusal } from './refusal.ts';
 import type { Module, Shared, Source } from './running.ts';
@@ -198,7 +198,7 @@ export function load(source: Source, from: Module | string): unknown {
   const substitute = findSubstitute(source);
   if (substitute !== undefined) return substitute;
   const it = running();
-  const { keeper, packages, watch } = it.startOptions.shared as Shared;
+  const { keeper, packages } = it.startOptions.shared as Shared;
   const { cache, mayStub, sharedEntries, sharedPackages } = it.own;
   const parent = typeof from === 'string' ? new Loader(from).module : from;
   // A process that has deleted a shared file from its cache wants to evaluate it again.
@@ -216,8 +216,7 @@ export function load(source: Source, from: Module | string): unknown {
     owner.own.isLoadingPackage = source.package !== null;
     try {
       if (owner !== it) runtime.asKeeper(owner, work);
-      else if (watch === null) work();
-      else watch(source, work);
+      else work();
     } catch (error) {
       files.delete(source);
       delete owner.own.cache[source.place];
@@ -258,7 +257,6 @@ export function evaluate(source: Source, parent: Module | string | null): unknow
   own.isStrict &&= source.isModern;
   const result = compiled(module.exports, require, module, place, posix.dirname(place), loader);
   module.loaded = true;
-  removeKnownState(source, module);
   runtime.onEvaluate?.(source, module);
   return result;
 }

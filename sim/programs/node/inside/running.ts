@@ -146,10 +146,8 @@ export interface Shared {
   readonly sources: Sources;
   /** The special process in which shared files are evaluated and kept. */
   keeper: Running | null;
-  /** The names of the packages that are shared. */
+  /** The packages that the user has named to be shared. */
   readonly packages: Set<string>;
-  /** Wraps the evaluation of a file, to observe its side effects. */
-  watch: ((source: Source, evaluate: () => void) => void) | null;
 }
 
 export interface Module {

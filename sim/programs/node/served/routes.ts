@@ -10,8 +10,6 @@ export function findRoutes(life: Process): Served | null {
   const hooks = new Hooks();
   const routers = new Routers(hooks);
   const own: Source[] = [];
-  for (const [source, module] of life.shared?.keeper?.own.files ?? [])
-    routers.watch(source.place, module.exports);
   hooks.listen('onEvaluate', (source, module) => {
     if (source.package === null && !source.isOurs) own.push(source);
     else routers.watch(source.place, module.exports);

@@ -3,7 +3,7 @@ import { running } from '../../runtime.ts';
 import { normalize } from '../net/arguments.ts';
 import { perProcess } from '../overlay.ts';
 import { refusal } from '../refusal.ts';
-import type { Module, Source } from '../running.ts';
+import type { Source } from '../running.ts';
 import { createHasher } from './hashers.ts';
 import { ThreadStream } from './thread-stream.ts';
 import { createProxyquire, driverProblem } from './unsupported.ts';
@@ -23,16 +23,6 @@ export function findSubstitute(source: Source): unknown {
   const create = substitutes.get(source.package);
   if (create === undefined || source.place.endsWith('.json')) return undefined;
   return perProcess(source.place, () => create(source));
-}
-
-/**
- * ioredis reads its own version at the first connection and caches it. That is its only state,
- * and without it all nodes can share the package, which more than doubles the speed of a search.
- */
-export function removeKnownState({ place }: Source, { exports, require }: Module): void {
-  if (!place.endsWith('/ioredis/built/utils/index.js')) return;
-  const { version } = require('../../package.json') as { readonly version: string };
-  Object.assign(exports as object, { getPackageMeta: () => Promise.resolve({ version }) });
 }
 
 /** The name of the package that contains this path. */
