@@ -15,7 +15,7 @@ export const AREAS: Readonly<Record<string, readonly RegExp[]>> = {
   faults: [/^sim\/faults\//],
   traces: [/^sim\/trace\//],
   histories: [/^(?:sim|invariants)\/history\//],
-  shrinker: [/^sim\/search\/shrink\//],
+  shrinker: [/^sim\/shrink\/(?:loop|steps)\//],
 };
 
 export function areaOf(path: string): string | undefined {

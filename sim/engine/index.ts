@@ -190,3 +190,4 @@ export { MALFORMED_LIE, SPOILED_EVIDENCE } from './warnings.ts';
 export { noteHit, type Hit, type HitEffects, type Mark } from './hits.ts';
 export { BORROWED_LIE } from './warnings.ts';
 export type { Digest } from './nodes/class-details.ts';
+export { drain, type Work } from './slices.ts';

@@ -23,20 +23,10 @@ export function withEndedChecks(subject: Subject, timeline?: RunTimeline): Subje
 
 /** Converts a search result to a failure, prepending the events of the scenario's schedule. */
 export function failureOf(searched: Subject, found: Found): Failure {
-  const { worldSeed: seed, violation, atEnd, faultFreeFrom, timeline } = found;
+  const { worldSeed: seed, violation, atEnd, timeline } = found;
   const ran = tuned(searched, seed);
   const subject = timeline ? withEndedChecks(withUsualRun(ran), timeline) : ran;
   const { steps } = begin(subject, seed, timed, timeline);
   const all = [...steps, ...found.steps];
-  const faultFree =
-    faultFreeFrom === undefined ? {} : { faultFreeFrom: steps.length + faultFreeFrom };
-  return {
-    subject,
-    seed,
-    steps: all,
-    violation,
-    atEnd,
-    ...faultFree,
-    ...(timeline && { timeline }),
-  };
+  return { subject, seed, steps: all, violation, atEnd, ...(timeline && { timeline }) };
 }

@@ -16,7 +16,7 @@ export { SearchTotals } from './find/totals.ts';
 export { Deadline } from './deadline.ts';
 export { countingCheck, timeLimitOf } from './time-limit.ts';
 export { recordFailure, replayRecorded } from './save/record.ts';
-export { recordWholeRun, withTimeline, type Recording } from './save/as-scenario.ts';
+export { withTimeline } from './save/as-scenario.ts';
 export { drawRunSeed, integerSeed } from './find/run-seeds.ts';
 export {
   checkPlace,

@@ -1,4 +1,4 @@
-/** Records the identity and the readable label of each event of a run. */
+/** The beginning of a run: its world, and the scenario's own schedule. */
 import { eventLabel, runPrefix, timed, World } from '../engine/index.ts';
 import type { PendingEvent, PrefixFailure, Strategy, WorldConfig } from '../engine/index.ts';
 import { withTimeline } from '../faults/index.ts';
@@ -7,19 +7,17 @@ import { StepNotes, type RunTimeline } from '../search/index.ts';
 import { withFaultsGoingOn, type Step } from '../trace/index.ts';
 import type { Subject } from '../load/run/index.ts';
 
+/** The events of a run, with a readable label for each. */
 export interface RecordedRun {
-  /** See `Failure`. */
-  readonly faultFreeFrom?: number;
   readonly timeline?: RunTimeline;
   readonly steps: readonly Step[];
-  /** Readable labels, such as `n2<-n1 AppendEntries term=3 prev=4 +2`. */
   readonly labels: readonly string[];
-  /** True if the violation appeared only in the checks at the end of the run. */
   readonly atEnd: boolean;
 }
 
 /** Records the identity and the label of each event of a world. */
 export class Notes extends StepNotes {
+  /** Such as `n2<-n1 AppendEntries term=3 prev=4 +2`. */
   readonly labels: string[] = [];
   private watched: World | null = null;
 

@@ -1,8 +1,8 @@
-/** The run of a candidate, which ends early if it has a short wait. */
+/** Prepares a run. A candidate of a shrink ends early if it has a short wait. */
 import { FINAL_CHECK } from '../engine/index.ts';
 import type { TimedFault } from '../faults/index.ts';
 import type { Prepared } from '../scenario/index.ts';
-import type { Failure } from './run.ts';
+import type { Run } from './run.ts';
 import { prepareWith } from './begin.ts';
 
 /** Most harm is done within this time after the end of a fault. */
@@ -16,11 +16,11 @@ export function endOfFaults(faults: readonly TimedFault[]): number {
 }
 
 /** Whether `finally` is called right after the duration, which can then end with the faults. */
-export function endsAtHarm({ shortWaitUs, violation }: Failure): boolean {
-  return shortWaitUs !== undefined && violation.invariant === FINAL_CHECK;
+export function endsAtHarm({ shortWaitUs, violation }: Run): boolean {
+  return shortWaitUs !== undefined && violation?.invariant === FINAL_CHECK;
 }
 
-export function prepareCandidate(candidate: Failure): Prepared {
+export function prepareRun(candidate: Run): Prepared {
   const { subject, seed, timeline, violation, shortWaitUs } = candidate;
   const prepared = prepareWith(subject, seed, timeline);
   if (timeline === undefined || shortWaitUs === undefined) return prepared;
@@ -32,7 +32,7 @@ export function prepareCandidate(candidate: Failure): Prepared {
     // Another check of progress would fail for lack of time, and hide this one.
     invariants: invariants.filter(
       ({ id, waitsForProgress }) =>
-        id === violation.invariant || (waitsForProgress !== true && id !== FINAL_CHECK),
+        id === violation?.invariant || (waitsForProgress !== true && id !== FINAL_CHECK),
     ),
   };
   // A driver plans its requests by the duration, and ends the run when its wait is over.

@@ -1,15 +1,16 @@
 /** A run as one value, and the function that plays it. */
-export { begin, Notes, prepareWith, type RecordedRun } from './begin.ts';
-export { endOfFaults, endsAtHarm, HARM_US, prepareCandidate } from './candidate.ts';
-export { costOf, play, type Cost, type Played, type Shortcuts, type Work } from './play.ts';
+export { begin, Notes, type RecordedRun } from './begin.ts';
+export { endOfFaults, endsAtHarm, HARM_US } from './candidate.ts';
 export {
-  needsTime,
-  passTime,
-  quietUntil,
-  seemsStalled,
-  type Failure,
-  type FaultFreePhase,
-} from './run.ts';
+  aboutOf,
+  play,
+  playNoting,
+  playNow,
+  recordingOf,
+  recordWholeRun,
+  type Recording,
+} from './play.ts';
+export { needsTime, type Failure, type Run } from './run.ts';
 export {
   punctual,
   readyWorld,

@@ -1,86 +1,121 @@
-/** Plays one candidate of a timed shrink. The result is the same in any thread. */
-import { FINAL_CHECK, stepsAside, timed, shrinkWorkOf, World } from '../engine/index.ts';
-import { followSteps, runInSlices, type RunObserver } from '../trace/index.ts';
-import type { Failure } from './run.ts';
-import { prepareCandidate } from './candidate.ts';
+/** Plays a run, for a shrink, a save and the check of a fix. The result is the same in any thread. */
+import { drain, endSearchFaults, timed, UnderSearch, World, type Work } from '../engine/index.ts';
+import { playCheck } from '../progress/index.ts';
+import { LONGEST_TEXT, type Prepared } from '../scenario/index.ts';
+import { StepNotes } from '../search/index.ts';
+import { packageVersion } from '../support/package/index.ts';
+import { everyone, followAsPlayed, joinParts, readTrace, Recorder } from '../trace/index.ts';
+import { runInSlices, type About, type RunObserver, type Trace } from '../trace/index.ts';
+import type { Subject } from '../load/run/index.ts';
+import { prepareRun } from './candidate.ts';
+import { needsTime, type Failure, type Run } from './run.ts';
 
-/** Yields between slices of runs, so that the caller can let the event loop turn. */
-export type Work<Result> = Generator<void, Result, unknown>;
-
-/** When a candidate counts as passed although its run has not ended. */
-export interface Shortcuts {
-  /** As soon as it looks recovered from its faults. */
-  readonly whenRecovered?: boolean;
-  /** As soon as its duration and this time since the start-up have both passed. */
-  readonly afterUs?: number | undefined;
-  readonly afterEvents?: number;
+export interface Playing {
+  readonly observers?: readonly RunObserver[];
+  /** Gets the parts of the run's trace. */
+  readonly sink?: (part: Uint8Array) => void;
+  /** Polled in real time. True ends the run early. */
+  readonly interrupted?: () => boolean;
+  /** Like `interrupted`, but asked after fixed numbers of events, so it may decide a result. */
+  readonly stopsAt?: (world: World) => boolean;
+  readonly adapt?: (prepared: Prepared) => Prepared;
 }
 
-export interface Played {
-  readonly world: World;
-  readonly lookedRecovered: boolean;
-}
-
-export interface Cost {
-  readonly events: number;
-  readonly work: number;
-}
-
-export const costOf = (world: World): Cost => ({
-  events: world.counters.events,
-  work: shrinkWorkOf(world),
-});
-
-/** By this time after the last fault, most hangs have begun. */
-const SHOWS_US = 15_000_000;
 const SLICE_EVENTS = 128;
 
-/** Null if a rule throws, which it may do on a candidate though it did not in the run found. */
-export function play(...how: Parameters<typeof playing>): Work<Played | null> {
-  return stepsAside(playing(...how));
-}
-
-function* playing(
-  candidate: Failure,
-  shortcuts: Shortcuts,
-  interrupted: () => boolean,
-  observer?: RunObserver,
-): Work<Played> {
-  const { timeline, steps, atEnd, violation } = candidate;
-  const { whenRecovered = false, afterUs = Infinity, afterEvents = Infinity } = shortcuts;
-  let lookedRecovered = false;
-  const prepared = prepareCandidate(candidate);
-  if (timeline === undefined) {
-    const world = new World(prepared.world, timed, observer);
-    followSteps(world, steps);
-    if (atEnd && world.violation === null) world.finish();
+/** Returns the world at the end of the run. */
+export function* play(run: Run, how: Playing = {}): Work<World> {
+  const { observers = [], sink, interrupted, stopsAt, adapt = (one) => one } = how;
+  const prepared = adapt(prepareRun(run));
+  if (isOfSteps(run)) {
+    const world = playSteps(run, prepared, how);
     yield;
-    return { world, lookedRecovered };
+    return world;
   }
-  const lastUs = Math.max(afterUs, timeline.durationUs);
-  const observers = observer ? [observer] : [];
-  let isPause = false;
-  const onPause = (): void => void (isPause = true);
-  const slices = runInSlices(prepared, { observers, interrupted, onPause }, SLICE_EVENTS);
-  for (;;) {
-    isPause = false;
+  let isPause = false as boolean;
+  const options = {
+    observers,
+    onPause: (): void => void (isPause = true),
+    ...(interrupted && { interrupted }),
+    ...(sink && { record: { about: aboutOf(run.subject), sink } }),
+  };
+  const sliceEvents = (interrupted ?? stopsAt) ? SLICE_EVENTS : Infinity;
+  for (const slices = runInSlices(prepared, options, sliceEvents); ; isPause = false) {
     const slice = slices.next();
     yield;
-    if (slice.done === true) return { world: slice.value.world, lookedRecovered };
-    if (isPause) continue;
-    const world = slice.value;
-    lookedRecovered ||= hasRecovered(world, violation.invariant);
-    const isLate = !world.isStarting && world.now - world.readyAt > lastUs;
-    if (isLate || world.counters.events > afterEvents || (whenRecovered && lookedRecovered))
-      return { world, lookedRecovered };
+    if (slice.done === true) return slice.value.world;
+    if (!isPause && stopsAt?.(slice.value) === true) return slice.value;
   }
 }
 
-/** Whether a monitor that waits long for its verdict, as for a hang, has nothing to wait for. */
-function hasRecovered(world: World, invariant: string): boolean {
-  // It knows nothing before the end of the run.
-  if (invariant === FINAL_CHECK) return false;
-  const calmUs = world.now - Math.max(world.lastFaultAt, world.readyAt);
-  if (world.isStarting || world.faultsPending > 0 || calmUs < SHOWS_US) return false;
-  return world.watchers.find(({ id }) => id === invariant)?.monitor.overtimeUntil?.(world) === 0;
+function isOfSteps({ timeline, steps }: Run): boolean {
+  return timeline === undefined && steps !== undefined;
+}
+
+function playSteps(run: Run, prepared: Prepared, { observers = [], sink }: Playing): World {
+  const { subject, steps = [], check, violation } = run;
+  const recorder = sink && new Recorder(aboutOf(subject), { ...timed, name: 'shrunk' }, sink);
+  const watching = recorder ? [...observers, recorder] : observers;
+  const observer = watching.length === 0 ? null : everyone(watching);
+  const world = new World(prepared.world, recorder?.strategy ?? timed, observer);
+  world.director = new UnderSearch(world.director);
+  recorder?.begin(world);
+  for (const one of observers) one.begin?.(world);
+  followAsPlayed(world, steps);
+  if (world.violation === null && check) playCheck(world, check);
+  if (world.violation === null && violation) {
+    // The faults may have ended, and a deadline may have passed, after the last event.
+    if (check === undefined && needsTime({ ...run, violation })) endSearchFaults(world);
+    world.now = Math.max(world.now, violation.at);
+    world.finish(true);
+  }
+  recorder?.finish(world.violation === null ? 'time' : 'violation');
+  return world;
+}
+
+export function playNow(run: Run, how?: Playing): World {
+  return drain(play(run, how));
+}
+
+/** Plays the run, and names its events. */
+export function* playNoting(
+  run: Run,
+  how: Playing = {},
+  notes = new StepNotes(),
+): Work<{ readonly world: World; readonly failure: Failure | null }> {
+  const observer = Object.assign(notes, { begin: (world: World) => notes.follow(world) });
+  const world = yield* play(run, { ...how, observers: [observer, ...(how.observers ?? [])] });
+  const { violation } = world;
+  const { steps, isOver: atEnd } = notes;
+  return { world, failure: violation && { ...run, violation, steps, atEnd } };
+}
+
+/** The contents of a run's files. */
+export interface Recording {
+  /** The scenario. It has the steps as its `schedule` if a schedule can express them. */
+  readonly text: string;
+  readonly hasSchedule: boolean;
+  readonly bytes: Uint8Array;
+  readonly trace: Trace;
+}
+
+/** Plays the run, and records its trace. Null if that could not be read again. */
+export function recordingOf(run: Omit<Run, 'timeline'>): Recording | null {
+  const { text } = run.subject;
+  if (text.length > LONGEST_TEXT) return null;
+  const parts: Uint8Array[] = [];
+  playNow(run, { sink: (part) => void parts.push(part) });
+  const bytes = joinParts(parts);
+  const { trace } = readTrace(bytes);
+  return trace && { text, hasSchedule: !isOfSteps(run), bytes, trace };
+}
+
+/** Records the run that a scenario has for this seed. */
+export function recordWholeRun(subject: Subject, seed: string): Recording | null {
+  return recordingOf({ subject, seed });
+}
+
+/** What the header of a trace says about its scenario. */
+export function aboutOf({ file, text, scenario }: Subject): About {
+  return { engine: packageVersion(), file, text, mutants: scenario.mutants };
 }

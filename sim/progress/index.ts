@@ -13,15 +13,10 @@ export {
   MEMBER_PROGRESS,
   PROGRESS_AFTER_LIES,
 } from './members/checks.ts';
-export { commandsFor, lastEventOfCheck, sendCommands } from './members/commands.ts';
+export { lastEventOfCheck, sendCommands } from './members/commands.ts';
 export { fieldOf, hasLog } from './members/goal.ts';
 export { IDLE_PROGRESS, idleMembersCatchUp } from './members/idle.ts';
-export {
-  clusterDecides,
-  decidesAfterLies,
-  everyMemberDecides,
-  stallSoFar,
-} from './members/monitor.ts';
+export { clusterDecides, decidesAfterLies, everyMemberDecides } from './members/monitor.ts';
 export { clientsAreServed } from './monitors/clients-served.ts';
 export {
   coreMakesProgress,
@@ -44,4 +39,11 @@ export {
   type Wish,
 } from './plan.ts';
 export { hasOnlyOurCode, type ProgressScope } from './scope.ts';
+export {
+  demandOf,
+  playCheck,
+  seemsStalled,
+  writtenDemand,
+  type StallCheck,
+} from './stall-check.ts';
 export { awaitAnswers, awaitOpenChecks } from './waits.ts';

@@ -1,7 +1,8 @@
 /** Measures how long an outage has to last for a failure. */
+import { drive } from '../support/io/index.ts';
+import { unlimitedReplayer } from './timed/replayer.ts';
 import type { TimedFault } from '../faults/index.ts';
 import type { Failure } from '../play/index.ts';
-import { Replayer } from './replay.ts';
 import { settlerOf } from '../load/run/index.ts';
 
 /** The run fails with an outage of `failsUs`. `passesUs` is 0 if none was seen to pass. */
@@ -29,15 +30,14 @@ export async function outageOf(failure: Failure, isOver: () => boolean): Promise
   const { timeline, subject } = failure;
   let [passesUs, failsUs] = [0, Math.max(0, ...(timeline?.faults.map(lengthOf) ?? []))];
   if (timeline === undefined || failsUs < LONG_US) return null;
-  const [replayer, settle] = [new Replayer(Infinity, isOver), settlerOf(subject)];
+  const [replayer, settle] = [unlimitedReplayer(isOver), settlerOf(subject)];
   while (failsUs - passesUs > PRECISION * Math.max(failsUs, LONG_US)) {
     const us = 100_000 * Math.round((passesUs + failsUs) / 200_000);
     const faults = timeline.faults.map((one) => lasting(one, us));
     const work = replayer.fails({ ...failure, timeline: { ...timeline, faults } });
-    let step = work.next();
-    for (; step.done !== true; step = work.next()) await settle();
+    const world = await drive(work, settle);
     if (replayer.wasCutShort) break;
-    if (step.value === null) passesUs = us;
+    if (world === null) passesUs = us;
     else failsUs = us;
   }
   return { failsUs, passesUs };

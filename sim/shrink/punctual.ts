@@ -2,13 +2,13 @@
  * Removing an event delays it for ever. That is outside the assumptions of a protocol that treats
  * silence as a crash: the correct protocol would fail the shrunk run too.
  */
+import { needsTime, playNow, punctual, type Failure } from '../play/index.ts';
 import { EventKind, firstInTime, timed, World, type PendingEvent } from '../engine/index.ts';
 import type { Fault, TimedFault } from '../faults/index.ts';
 import type { Subject } from '../load/run/index.ts';
 import { searchedModelOf } from '../scenario/index.ts';
 import { isSameKind } from './steps/index.ts';
-import { followSteps, runScenario } from '../trace/index.ts';
-import { needsTime, prepareWith, punctual, type Failure } from '../play/index.ts';
+import { followSteps } from '../trace/index.ts';
 
 /** Whether the scenario's fault model or its protocol limits how late an event may be. */
 export function limitsLateness({ scenario, catalogue }: Subject): boolean {
@@ -65,9 +65,9 @@ function withTimeline(failure: Failure, faults: readonly TimedFault[]): Failure 
   for (const laterUs of [1, 0]) {
     const moved = faults.map((one) => ({ ...one, atUs: one.atUs + laterUs }));
     const timeline = { faults: moved, durationUs };
-    const again = runScenario(prepareWith(subject, seed, timeline));
+    const again = playNow({ subject, seed, timeline });
     const isSame = again.violation !== null && isSameKind(again.violation, violation);
-    if (isSame && again.events <= failure.steps.length) return { ...failure, timeline };
+    if (isSame && again.counters.events <= failure.steps.length) return { ...failure, timeline };
   }
   return failure;
 }

@@ -1,6 +1,6 @@
 /** A failure in the form that the shrink by steps takes. */
+import { playCheck, seemsStalled } from '../progress/index.ts';
 import type { FaultAction, World } from '../engine/index.ts';
-import { isMemberCheck } from '../progress/index.ts';
 import { permits, type Fault } from '../faults/index.ts';
 import { nodeKindOf, searchedModelOf } from '../scenario/index.ts';
 import {
@@ -9,14 +9,14 @@ import {
   type ShrinkRequest,
   type Variant,
 } from '../shrink/steps/index.ts';
-import { passTime, seemsStalled, startupOf, variantWorld, type Failure } from '../play/index.ts';
+import { startupOf, variantWorld, type Failure } from '../play/index.ts';
 
 /** A check of a class that has no answer after this many commands has seldom one at its end. */
 const SHORT_CHECKS = [5, 7];
 
 /** Builds the shrink request for a failure. Callers add progress and interruption. */
 export function shrinkRequestOf(failure: Failure): ShrinkRequest {
-  const { subject, seed, steps, violation, atEnd, faultFree, isPunctual = false } = failure;
+  const { subject, seed, steps, violation, atEnd, check, isPunctual = false } = failure;
   const { world } = subject.prepare(seed);
   const model = searchedModelOf(subject.scenario);
   // The scenario's own faults need not be in its model.
@@ -28,7 +28,7 @@ export function shrinkRequestOf(failure: Failure): ShrinkRequest {
     isAsynchronous || model?.duplicate !== undefined || world.network.duplicatePpm > 0;
   const isPossible = ({ nodes, weather }: Variant) =>
     // The actions that end the faults name nodes, so no node can be removed.
-    (faultFree === undefined || nodes === world.nodes) && (weather !== 'doubled' || mayDuplicate);
+    (check === undefined || nodes === world.nodes) && (weather !== 'doubled' || mayDuplicate);
   const makeWorld: MakeWorld = (variant, observer) =>
     isPossible(variant)
       ? variantWorld(subject, variant, seed, violation, observer, isPunctual)
@@ -41,15 +41,14 @@ export function shrinkRequestOf(failure: Failure): ShrinkRequest {
     shownBy: nodeKindOf(subject).shownBy,
     ...(model && { allows }),
     ...(atEnd ? { settle: (ended: World) => ended.finish() } : {}),
-    ...(faultFree && {
+    ...(check && {
       mustSettle: true,
-      settle: (ended: World) => passTime(ended, faultFree, violation.invariant),
+      settle: (ended: World) => playCheck(ended, check),
     }),
-    ...(faultFree &&
-      isMemberCheck(violation.invariant) && {
-        shortWaits: SHORT_CHECKS.map(
-          (commands) => (ended: World) => seemsStalled(ended, faultFree, violation, commands),
-        ),
-      }),
+    ...(check?.demand === 'commands' && {
+      shortWaits: SHORT_CHECKS.map(
+        (commands) => (ended: World) => seemsStalled(ended, check, violation.key, commands),
+      ),
+    }),
   };
 }

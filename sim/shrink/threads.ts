@@ -1,121 +1,76 @@
-/** Shrinks a run by its events; a long shrink moves to worker threads and can be interrupted. */
-import type { ShrinkProgress } from '../report/index.ts';
-import { nodeKindOf } from '../scenario/index.ts';
-import { sharedVerdicts, shrink, type ShrinkRequest, type Shrunk } from './steps/index.ts';
-import { firstResult, type Jobs, type Task } from '../support/threads/index.ts';
-import { shrinkRequestOf } from './request.ts';
-import type { Failure } from '../play/index.ts';
-import { reopen, sourceOf, type SubjectSource } from '../load/run/index.ts';
-import { realMs } from '../support/io/index.ts';
-
-export interface InThreads {
-  readonly jobs: Jobs;
-  /** Ends the shrink with the best run so far. */
-  readonly signal?: AbortSignal | undefined;
-  readonly onShrink?: ((progress: ShrinkProgress) => void) | undefined;
-}
-
-/** A failure to shrink by its events, and the limits of that. */
-export interface EventShrink {
-  readonly failure: Failure;
-  readonly effort: Pick<ShrinkRequest, 'budget' | 'inVain' | 'isBrief' | 'skipsDetours'>;
-  readonly isOutOfTime: () => boolean;
-}
-
-interface Input extends Omit<Failure, 'subject'> {
-  readonly effort: EventShrink['effort'];
-  readonly subject: SubjectSource;
-  readonly verdicts: Int32Array;
-  /** Shared; indexed by `Status`. */
-  readonly status: Int32Array;
-}
-
-const Status = { interrupted: 0, length: 1, replays: 2 } as const;
-
 /**
- * This thread cannot receive signals while it shrinks. After this time the shrink continues in
- * workers, which skip the candidates already rejected here. The timing does not affect the result.
+ * Lets worker threads help with a long shrink. Each makes the same shrink, and only notes which
+ * candidates pass; see `loop/verdicts.ts`. The result is always that of the calling thread.
  */
-const HERE_MS = 1000;
-/** A worker needs seconds to load programs or a class, and to repeat what was accepted here. */
-const HERE_WITH_SLOW_TRIES_MS = 4000;
+import { reopen, settlerOf, sourceOf, type SubjectSource } from '../load/run/index.ts';
+import type { Failure } from '../play/index.ts';
+import { drive, realMs } from '../support/io/index.ts';
+import { Pool, type Jobs, type Task } from '../support/threads/index.ts';
+import { sharedVerdicts, Verdicts } from './loop/index.ts';
+import { minimizing, type StageOptions } from './stages.ts';
 
-/** After an interruption, workers have this long to return their best result. */
-const GRACE_MS = 500;
+type Limits = Pick<StageOptions, 'budget' | 'allowance'>;
 
-/** A run with more events than this goes straight to the workers. */
-const LONGEST_HERE = 20_000;
+interface Input {
+  readonly subject: SubjectSource;
+  readonly run: Omit<Failure, 'subject'>;
+  readonly before: number;
+  readonly limits: Limits;
+  readonly table: Int32Array;
+}
+
+/** A worker has to load the nodes and to catch up, so by default none joins a shorter shrink. */
+const ALONE_MS = 1500;
 
 /** Every thread holds the run and replays each accepted candidate, so more only add memory. */
 const MOST_THREADS = 8;
 const MOST_EVENTS_HELD = 1_000_000;
 
-/** Null when the steps do not lead to the violation again. */
-export async function shrinkInThreads(
-  { failure, effort, isOutOfTime }: EventShrink,
-  { jobs, signal, onShrink }: InThreads,
-): Promise<Shrunk | null> {
-  const { length } = failure.steps;
-  const verdicts = sharedVerdicts();
-  const request = { ...shrinkRequestOf(failure), ...effort, verdicts };
-  const { leastAllowance, allowance } = nodeKindOf(failure.subject).budgets;
-  const hasSlowTries = (leastAllowance ?? allowance) !== undefined;
-  const until = realMs() + (hasSlowTries ? HERE_WITH_SLOW_TRIES_MS : HERE_MS);
-  let isTooLong = false;
-  const here = () => shrinkUntil(request, () => (isTooLong = realMs() > until) || isOutOfTime());
-  const first = length > LONGEST_HERE ? undefined : here();
-  if (first === null || first?.isMinimal === true) return first;
-  if (first !== undefined && (!isTooLong || isOutOfTime())) return first;
-  const status = new Int32Array(new SharedArrayBuffer(12));
-  status[Status.length] = length;
-  const giveUp = new AbortController();
-  const timer = setInterval(() => {
-    const [now, replays] = [Status.length, Status.replays].map((at) => Atomics.load(status, at));
-    onShrink?.({ before: length, now: now ?? length, replays: replays ?? 0 });
-    const isOver = signal?.aborted === true || isOutOfTime();
-    if (!isOver || Atomics.exchange(status, Status.interrupted, 1) === 1) return;
-    setTimeout(() => giveUp.abort(), GRACE_MS).unref();
-  }, 100);
-  try {
-    const threads = Math.min(jobs.threads, MOST_THREADS, Math.ceil(MOST_EVENTS_HELD / length));
-    const input = { ...failure, subject: sourceOf(failure.subject), effort, verdicts, status };
-    const reply = await firstResult(task, input, threads, giveUp.signal);
-    if (reply === null && giveUp.signal.aborted) return first ?? null;
-    // If the workers failed, shrinking in this thread throws the original error.
-    const last = reply === null ? shrinkUntil(request, isOutOfTime) : reply.result;
-    // Workers that are interrupted early may have made less progress than this thread.
-    return first !== undefined && first.events > (last?.events ?? 0) ? first : last;
-  } finally {
-    clearInterval(timer);
+export class Helpers {
+  /** Undefined if no thread can help. */
+  readonly verdicts: Verdicts | undefined;
+  private readonly pool: Pool<Input, void> | undefined;
+  private readonly startsAt: number;
+
+  constructor(
+    { subject, ...run }: Failure,
+    before: number,
+    { jobs, budget, allowance }: Limits & { readonly jobs?: Jobs | undefined },
+  ) {
+    this.startsAt = realMs() + (jobs?.isLazy === true ? ALONE_MS : 0);
+    const threads = Math.min(
+      jobs?.threads ?? 1,
+      MOST_THREADS,
+      Math.ceil(MOST_EVENTS_HELD / before),
+    );
+    // A worker cannot load a rule that is a function in a test.
+    if (threads === 1 || (subject.scenario.test?.rules.length ?? 0) > 0) return;
+    const limits = { allowance, ...(budget !== undefined && { budget }) };
+    const input = { subject: sourceOf(subject), run, before, limits, table: sharedVerdicts() };
+    this.verdicts = new Verdicts(input.table);
+    this.pool = new Pool(task, input, threads - 1, { onReply() {} });
+  }
+
+  /** Call it right after an `await`. In a run, a worker would inherit this thread's one core. */
+  startIfDue(): void {
+    const { pool } = this;
+    if (pool === undefined || realMs() < this.startsAt) return;
+    while (pool.left > 0) pool.start(pool.take());
+  }
+
+  async close(): Promise<void> {
+    await this.pool?.close();
   }
 }
 
-/** Ignores `isOver` until the run has been reproduced once, so that there is a result. */
-export function shrinkUntil(request: ShrinkRequest, isOver: () => boolean): Shrunk | null {
-  let hasBegun = false;
-  return shrink({
-    ...request,
-    interrupted: () => isOver() && hasBegun,
-    onProgress(progress) {
-      hasBegun = true;
-      request.onProgress?.(progress);
-    },
-  });
-}
-
-/** @public The worker task. Every worker runs the whole shrink. */
-export const task: Task<Input, Shrunk | null> = {
+/** @public The worker task. */
+export const task: Task<Input, void> = {
   module: 'sim/shrink/threads.ts',
-  async open({ subject, effort, verdicts, status, ...run }) {
-    const request: ShrinkRequest = {
-      ...shrinkRequestOf({ ...run, subject: await reopen(subject) }),
-      ...effort,
-      verdicts,
-      onProgress({ now, replays }) {
-        if (replays < Atomics.load(status, Status.replays)) return;
-        status.set([now, replays], Status.length);
-      },
+  async open({ subject: source, run, before, limits, table }) {
+    const subject = await reopen(source);
+    const options = { ...limits, verdicts: new Verdicts(table) };
+    return async () => {
+      await drive(minimizing({ ...run, subject }, before, options), settlerOf(subject));
     };
-    return () => shrinkUntil(request, () => Atomics.load(status, Status.interrupted) !== 0);
   },
 };

@@ -1,8 +1,9 @@
 /** Shrinks the run of a warning. Its test may well pass, so the shrink gets little work. */
 import { aside, setAside, WARNING_GROUP } from '../engine/index.ts';
 import type { Failure } from '../play/index.ts';
-import { asLivenessFailure } from './liveness.ts';
-import { minimize, minimizeNow, type MinimizeOptions, type ShrunkFailure } from './minimize.ts';
+import { withStallCheck } from './stall.ts';
+import { minimize, minimizeNow, type MinimizeOptions } from './minimize.ts';
+import type { ShrunkFailure } from './stages.ts';
 
 /** The share of a search's work that each stage of the shrinks of all its warnings may add. */
 const SHARE_OF_SEARCH = 0.25;
@@ -43,6 +44,6 @@ function orAsFound(shortest: ShrunkFailure | null, failure: Failure): ShrunkFail
   if (shortest?.shrunk) return shortest;
   // Steps alone do not repeat a lack of progress in a cluster that has no more events.
   const isOfProgress = !failure.violation.invariant.startsWith(WARNING_GROUP);
-  const withTime = isOfProgress ? aside(() => asLivenessFailure(failure)) : null;
+  const withTime = isOfProgress ? aside(() => withStallCheck(failure)) : null;
   return { failure: withTime ?? failure, shrunk: null };
 }

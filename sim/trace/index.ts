@@ -51,6 +51,7 @@ export { omittedText } from './omitted.ts';
 export { own, same } from './own.ts';
 export { Recorder, verdictsOf, type About } from './recorder.ts';
 export type { Divergence, ReplayReport } from './replay.ts';
+export { everyone } from './run-scenario.ts';
 export { followPrepared, replayPrepared, runInSlices, runScenario } from './run-scenario.ts';
 export type { RunObserver, ScenarioRun } from './run-scenario.ts';
 export { stateAfter, stateAfterAll, stateAt, type ClusterState } from './state.ts';

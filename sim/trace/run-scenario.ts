@@ -261,7 +261,7 @@ function settle(world: World, reason: EndReason): Verdict[] {
 }
 
 /** Combines several observers into one. */
-function everyone(all: readonly Observer[]): Observer {
+export function everyone(all: readonly Observer[]): Observer {
   const [only] = all;
   if (only !== undefined && all.length === 1) return only;
   const combined: Observer = {

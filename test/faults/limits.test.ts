@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { World } from '../../sim/engine/index.ts';
 import { latestFaultText } from '../../sim/faults/index.ts';
-import { simpler } from '../../sim/shrink/simpler-timelines.ts';
+import { simpler } from '../../sim/shrink/timed/simpler-timelines.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { runText } from '../helpers/scenario-run.ts';
 import { slow } from '../helpers/slow.ts';

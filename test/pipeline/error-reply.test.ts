@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { faultText, type TimedFault } from '../../sim/faults/index.ts';
 import { errorReplyKinds } from '../../sim/faults/kinds/error-replies.ts';
 import { shapeProblems } from '../../sim/scenario/index.ts';
-import { simpler } from '../../sim/shrink/simpler-timelines.ts';
+import { simpler } from '../../sim/shrink/timed/simpler-timelines.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
 import { run as runExample, search as searchExample } from '../reasons/example.ts';

@@ -7,7 +7,7 @@ import { subject } from '../../sim/load/run/index.ts';
 import { failureOf, find, search } from '../../sim/pipeline/index.ts';
 import { shrinkRequestOf } from '../../sim/shrink/request.ts';
 import type { Failure } from '../../sim/play/run.ts';
-import { asLivenessFailure } from '../../sim/shrink/liveness.ts';
+import { withStallCheck } from '../../sim/shrink/stall.ts';
 import { recordFailure } from '../../sim/pipeline/save/record.ts';
 import * as ledger from '../bench/held-out/ledger.ts';
 import { slow } from '../helpers/slow.ts';
@@ -45,7 +45,7 @@ slow('a standstill can be shrunk although Byzantine nodes are drawn at random', 
     { protocol: pbft({ ...paperRules, mayExecute: () => false }) },
   );
   const { found } = await search({ subject: stuck, seed: '1', strategy: 'liveness' }, { runs: 8 });
-  const failure = found && asLivenessFailure(failureOf(stuck, found));
+  const failure = found && withStallCheck(failureOf(stuck, found));
   expect(failure?.steps).toEqual([]);
 
   // An untimed run ignores active behaviours, so its timed replay leaves their lies pending.

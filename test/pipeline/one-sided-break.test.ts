@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { simulate } from 'schism';
 import { expect, test } from 'vitest';
-import { simpler } from '../../sim/shrink/simpler-timelines.ts';
+import { simpler } from '../../sim/shrink/timed/simpler-timelines.ts';
 import { entriesOf, withOneSidedBreaks, type FaultModel } from '../../sim/faults/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';

@@ -1,7 +1,8 @@
 /** The schedule with which a fix is checked, for a run that was saved as it was played. */
 import { assert, expect, test } from 'vitest';
 import { subject } from '../../sim/load/run/index.ts';
-import { knownIn, recordWholeRun } from '../../sim/pipeline/index.ts';
+import { knownIn } from '../../sim/pipeline/index.ts';
+import { recordWholeRun } from '../../sim/play/play.ts';
 
 test('a delayed request stands where it arrived', () => {
   const written = subject({

@@ -1,6 +1,6 @@
 /** When a delay is removed, each fault stays next to the event that it was aimed at. */
 import { expect, test } from 'vitest';
-import { realign } from '../../sim/shrink/realign.ts';
+import { realign } from '../../sim/shrink/timed/realign.ts';
 
 const events = (...times: number[]) => times.map((atUs, i) => ({ atUs, what: i % 2 ? 'b' : 'a' }));
 const kill = (atUs: number) => ({ atUs, fault: { kind: 'kill', nodes: ['n1'] } }) as const;

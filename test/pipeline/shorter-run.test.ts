@@ -4,7 +4,7 @@ import { expect } from 'vitest';
 import { leaderless } from '../../protocols/common/index.ts';
 import type { Protocol } from '../../sim/engine/index.ts';
 import { find } from '../../sim/pipeline/index.ts';
-import { lengthOf, type ShrunkFailure } from '../../sim/shrink/minimize.ts';
+import { lengthOf, type ShrunkFailure } from '../../sim/shrink/stages.ts';
 import { slow } from '../helpers/slow.ts';
 
 /** It throws after a random number of ticks, so no shrink can remove one. */

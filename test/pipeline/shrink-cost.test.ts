@@ -1,14 +1,19 @@
 /** A timed shrink plays little, says how far it got, and has one result for any number of jobs. */
+import { Replayer, unlimitedReplayer } from '../../sim/shrink/timed/replayer.ts';
+import { sharedVerdicts, Verdicts } from '../../sim/shrink/loop/verdicts.ts';
+import { sourceOf } from '../../sim/load/run/reopen.ts';
+import { minimizing } from '../../sim/shrink/stages.ts';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { assert, expect, test } from 'vitest';
+import { assert, expect, test, vi } from 'vitest';
 import { catalogue } from '../../sim/load/registry/index.ts';
 import { openScenario } from '../../sim/load/run/index.ts';
-import { describe, failureIn, recordWholeRun } from '../../sim/pipeline/index.ts';
+import { describe, failureIn } from '../../sim/pipeline/index.ts';
+import { recordWholeRun } from '../../sim/play/play.ts';
 import { minimize } from '../../sim/shrink/minimize.ts';
 import { drive } from '../../sim/support/io/drive.ts';
-import { Lookahead } from '../../sim/shrink/lookahead.ts';
-import { Replayer } from '../../sim/shrink/replay.ts';
+import { task } from '../../sim/shrink/threads.ts';
+import { Pool } from '../../sim/support/threads/index.ts';
 import { shrinkText } from '../../sim/report/index.ts';
 import { replayPrepared } from '../../sim/trace/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
@@ -63,23 +68,29 @@ slow('a load keeps only the requests that matter, with one job or two (seed 1)',
   expect(describe(shared, failure.subject).kept?.text).toContain('kept_requests');
 });
 
-slow('a worker reports the same cost of a candidate as this thread (seed 1)', async () => {
+slow('a worker spares this thread the candidates that it has seen pass (seed 1)', async () => {
   const { failure } = await failing('./load.cjs');
-  const lasting = (durationUs: number) => ({ ...failure, timeline: { faults: [], durationUs } });
-  const lookahead = new Lookahead({ threads: 2, isLazy: false });
-  const ask = (us: number) =>
-    drive(lookahead.costIfPassed(lasting(us), [lasting(us + 1)], {}, () => true));
-  let us = 100_000;
-  let cost = await ask(us);
-  lookahead.startWorkers();
-  while (cost === null) {
-    await new Promise((resume) => setTimeout(resume, 200));
-    cost = await ask(++us);
-  }
-  await lookahead.close();
-  const replayer = new Replayer(Infinity, () => false);
-  expect(await drive(replayer.passes(lasting(us)))).toBe(true);
-  expect(cost).toEqual({ events: replayer.events, work: replayer.work });
+  const before = failure.steps.length;
+  const fails = vi.spyOn(Replayer.prototype, 'fails');
+  const alone = await minimize(failure, {});
+  const played = fails.mock.calls.length;
+  const table = sharedVerdicts();
+  const { subject, ...run } = failure;
+  const input = { subject: sourceOf(subject), run, before, limits: {}, table };
+  await new Promise((onReply) => new Pool(task, input, 1, { onReply }).start(null));
+  fails.mockClear();
+  const shared = await drive(minimizing(failure, before, { verdicts: new Verdicts(table) }));
+  expect(shared.shrunk).toEqual(alone.shrunk);
+  expect(fails.mock.calls.length).toBeLessThan(played - 5);
+  fails.mockRestore();
+});
+
+slow('a shrink with one job starts no worker, however long it takes (seed 1)', async () => {
+  const { failure } = await failing('./load.cjs');
+  const start = vi.spyOn(Pool.prototype, 'start');
+  await minimize(failure, { jobs: { threads: 1, isLazy: false } });
+  expect(start).not.toHaveBeenCalled();
+  start.mockRestore();
 });
 
 slow('an interrupted shrink tries nothing, and claims nothing (seed 1)', async () => {
@@ -133,7 +144,10 @@ test.each([
 ])(
   'with %d work to spend in vain, a pass that gains nothing makes %d tries',
   async (maxFailedWork, tries) => {
-    const replayer = Object.assign(new Replayer(Infinity, () => false), { maxFailedWork });
+    const replayer = Object.assign(
+      unlimitedReplayer(() => false),
+      { maxFailedWork },
+    );
     const items = Array.from({ length: 64 }, (_, i) => i);
     function* passes() {
       replayer.replays++;

@@ -4,8 +4,10 @@ import { join } from 'node:path';
 import { assert, describe, expect, test } from 'vitest';
 import { timed, World } from '../../sim/engine/index.ts';
 import { plainStyle } from '../../sim/support/io/index.ts';
-import { failureIn, recordWholeRun, save } from '../../sim/pipeline/index.ts';
-import { lengthOf, minimize } from '../../sim/shrink/minimize.ts';
+import { failureIn, save } from '../../sim/pipeline/index.ts';
+import { recordWholeRun } from '../../sim/play/play.ts';
+import { lengthOf } from '../../sim/shrink/stages.ts';
+import { minimize } from '../../sim/shrink/minimize.ts';
 import type { Failure } from '../../sim/play/run.ts';
 import { catalogue } from '../../sim/load/registry/index.ts';
 import {

@@ -5,8 +5,8 @@ import { assert, expect, test } from 'vitest';
 import { testPrograms } from '../../sim/frontends/simulate/index.ts';
 import { drive } from '../../sim/support/io/drive.ts';
 import { allowanceOf } from '../../sim/shrink/allowance.ts';
-import { Replayer } from '../../sim/shrink/replay.ts';
-import { simpler } from '../../sim/shrink/simpler-timelines.ts';
+import { Replayer } from '../../sim/shrink/timed/replayer.ts';
+import { simpler } from '../../sim/shrink/timed/simpler-timelines.ts';
 import type { FinalTools } from '../../sim/programs/cluster/index.ts';
 import { redis } from '../../sim/programs/stand-ins/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
@@ -76,8 +76,8 @@ test.each([
 });
 
 test('a pass ends with its allowance, and says that a shrink can go further', async () => {
-  const replayer = new Replayer(Infinity, () => false);
-  replayer.allowance = { total: 4500, inVain: Infinity };
+  const allowance = { total: 4500, inVain: Infinity };
+  const replayer = new Replayer({ budget: Infinity, interrupted: () => false, allowance });
   function* passes() {
     replayer.replays++;
     replayer.work += 1000;

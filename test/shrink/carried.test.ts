@@ -1,7 +1,8 @@
 /** An entry of a log goes only together with its copies and their replies. */
 import { readFileSync } from 'node:fs';
 import { assert, expect } from 'vitest';
-import { failureIn, recordWholeRun } from '../../sim/pipeline/index.ts';
+import { failureIn } from '../../sim/pipeline/index.ts';
+import { recordWholeRun } from '../../sim/play/play.ts';
 import { shrinkRequestOf } from '../../sim/shrink/request.ts';
 import { subject } from '../../sim/load/run/index.ts';
 import { shrink } from '../../sim/shrink/steps/index.ts';

@@ -1,8 +1,9 @@
 /** The pieces of the shrinker that choose candidates, on short lists with a plain answer. */
+import { drain, type Work } from '../../sim/engine/slices.ts';
 import { expect, test } from 'vitest';
 import { EventKind, type Violation, type World } from '../../sim/engine/index.ts';
-import { rangesToRemove } from '../../sim/shrink/steps/delta.ts';
-import { fewer } from '../../sim/shrink/steps/fewer.ts';
+import { Budget, removeRanges } from '../../sim/shrink/loop/index.ts';
+import { fewer } from '../../sim/shrink/loop/fewer.ts';
 import { isSameKind } from '../../sim/shrink/steps/index.ts';
 import type { Move } from '../../sim/shrink/steps/move.ts';
 import { eachExchange, eachValue } from '../../sim/shrink/steps/passes/carried.ts';
@@ -19,6 +20,8 @@ import type { Session } from '../../sim/shrink/steps/session.ts';
 import { simplerVariants, type Variant } from '../../sim/shrink/steps/variant.ts';
 import { raftWorld } from '../helpers/worlds/raft.ts';
 import { property, range } from '../models/property.ts';
+
+const unlimited = () => new Budget({ budget: Infinity, interrupted: () => false });
 
 const plain = {
   from: -1,
@@ -52,15 +55,19 @@ property(
           rest.includes(item) || (!needed.includes(item) && !rest.includes(leansOn.get(item) ?? 0)),
       );
     const expected = items.filter(isKept);
-    for (const { end, size } of rangesToRemove({
+    const removing = removeRanges(unlimited(), {
       length: () => items.length,
+      *probe([start, end]) {
+        const rest = items.toSpliced(start, end - start);
+        expect(rest.length).toBeLessThan(items.length);
+        yield;
+        return fails(rest) ? rest : null;
+      },
+      adopt: (rest: number[]) => (items = rest),
       isOver: () => false,
       untilMinimal: true,
-    })) {
-      const rest = items.filter((_, i) => i < end - size || i >= end);
-      expect(rest.length).toBeLessThan(items.length);
-      if (fails(rest)) items = rest;
-    }
+    });
+    drain(removing);
     expect(items).toEqual(expected);
   },
 );
@@ -68,15 +75,20 @@ property(
 test('delta debugging halves its ranges, works backwards, and stops when asked to', () => {
   const tried = (most: number) => {
     const ranges: string[] = [];
-    for (const { end, size } of rangesToRemove({
+    const removing = removeRanges(unlimited(), {
       length: () => 5,
+      *probe(range) {
+        yield void ranges.push(range.join('-'));
+        return null;
+      },
+      adopt() {},
       isOver: () => ranges.length >= most,
-    }))
-      ranges.push(`${end}-${size}`);
+    });
+    drain(removing);
     return ranges.join(' ');
   };
-  expect(tried(Infinity)).toBe('5-3 2-3 5-2 3-2 1-2 5-1 4-1 3-1 2-1 1-1');
-  expect(tried(3)).toBe('5-3 2-3 5-2');
+  expect(tried(Infinity)).toBe('2-5 0-2 3-5 1-3 0-1 4-5 3-4 2-3 1-2 0-1');
+  expect(tried(3)).toBe('2-5 0-2 3-5');
 });
 
 test.each([
@@ -202,20 +214,23 @@ test.each<[Variant['weather'], boolean, number, string]>([
 
 /** What a pass makes of one fault, if the run fails with the faults that `fails` accepts. */
 function simplified(
-  pass: (session: Session) => void,
+  pass: (session: Session) => Work<void>,
   payload: object,
   fails: (fault: never) => boolean,
 ): unknown {
   const target = { payload: { type: 'Vote', term: 3, digest: 'aa' } };
   const session = {
     moves: [move(EventKind.timer, 0), fault(payload, { target })] as readonly Move[],
-    tryMoves(moves: readonly Move[], shared: number, asLong: boolean): boolean {
-      const isAccepted = shared <= 1 && asLong && fails(moves[1]?.payload as never);
-      if (isAccepted) session.moves = moves;
-      return isAccepted;
+    probe: (moves: readonly Move[], shared: number, asLong: boolean) =>
+      shared <= 1 && asLong && fails(moves[1]?.payload as never) ? moves : null,
+    *tryEach(items: unknown[], probe: (item: unknown) => readonly Move[] | null) {
+      const better = items.map(probe).find((moves) => moves !== null);
+      session.moves = better ?? session.moves;
+      yield;
+      return better !== undefined;
     },
   };
-  pass(session as unknown as Session);
+  drain(pass(session as unknown as Session));
   return session.moves[1]?.payload;
 }
 
@@ -302,7 +317,7 @@ test.each([
       return null;
     },
   };
-  rebuildFromPhases(session as unknown as Session);
+  drain(rebuildFromPhases(session as unknown as Session));
   expect(incarnations).toHaveLength(10);
   expect(incarnations.some((one) => one !== start.nodes[0]?.incarnation)).toBe(restarts);
 });

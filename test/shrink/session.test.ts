@@ -1,4 +1,5 @@
 /** The snapshots of a long shrink against plain replays, and its reasons for steps. */
+import { drain } from '../../sim/engine/slices.ts';
 import { expect, test } from 'vitest';
 import { fingerprintText, type Violation, type World } from '../../sim/engine/index.ts';
 import { storyText, variantOf, worldsOf, type Shrunk } from '../../sim/shrink/steps/index.ts';
@@ -40,9 +41,11 @@ property('each snapshot equals a replay while a run gets shorter', { runs: 8 }, 
   for (let cut = 0; cut < 12; cut++) {
     const shared = trial.below(session.moves.length - 1);
     expect(
-      session.tryMoves(
-        session.moves.slice(0, -trial.between(1, 8)).toSpliced(shared, 1),
-        Math.min(shared, session.moves.length - 8),
+      drain(
+        session.tryMoves(
+          session.moves.slice(0, -trial.between(1, 8)).toSpliced(shared, 1),
+          Math.min(shared, session.moves.length - 8),
+        ),
       ),
     ).toBe(true);
     for (const position of [shared, shared + 1, shared + 6]) {
@@ -58,26 +61,28 @@ property('each snapshot equals a replay while a run gets shorter', { runs: 8 }, 
 test('candidates are tried in order beyond the window that threads share', () => {
   const session = sessionOf(5, () => true);
   const tried: number[] = [];
-  const accepted = session.tryEach(200, (index) =>
-    tried.push(index) === 131 ? session.probeWithout([4]) : null,
+  const accepted = drain(
+    session.tryEach(range(0, 199), (index) =>
+      tried.push(index) === 131 ? session.probeWithout([4]) : null,
+    ),
   );
-  expect([accepted, tried, session.moves.length]).toEqual([130, range(0, 130), 4]);
-  expect(session.tryMoves(session.moves, 0)).toBe(false);
-  expect(session.tryMoves(session.moves, 0, true)).toBe(true);
+  expect([accepted, tried, session.moves.length]).toEqual([true, range(0, 130), 4]);
+  expect(drain(session.tryMoves(session.moves, 0))).toBe(false);
+  expect(drain(session.tryMoves(session.moves, 0, true))).toBe(true);
 });
 
 test('the search for reasons removes each needless step, and explains the others', () => {
   const session = sessionOf(9, (world) => stateOf(world, 'n3').heard['n2'] !== undefined);
   const lengths = [session.moves.length];
-  let needs = whyNeeded(session);
-  for (; needs === null && lengths.length < 20; needs = whyNeeded(session))
+  let needs = drain(whyNeeded(session));
+  for (; needs === null && lengths.length < 20; needs = drain(whyNeeded(session)))
     lengths.push(session.moves.length);
   expect(session.moves.map(({ label }) => label.split(' ')[0])).toEqual(['n2', 'n3<-n2']);
   expect(new Set(lengths).size).toBe(lengths.length);
   expect(needs).toEqual([[1], []].map((missing) => ({ missing, changed: [], instead: null })));
   // Each step costs two replays: with the same later events, and with the oldest like them.
   const before = session.replays;
-  whyNeeded(session);
+  drain(whyNeeded(session));
   expect(session.replays - before).toBe(4);
 });
 

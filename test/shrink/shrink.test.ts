@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { figure3 } from '../../protocols/raft/invariants/index.ts';
 import { run, timed, World, type Monitor, type Violation } from '../../sim/engine/index.ts';
 import { Plan } from '../../sim/faults/index.ts';
-import { isSameKind, polish, shrink, type Shrunk } from '../../sim/shrink/steps/index.ts';
+import { isSameKind, shrink, type Shrunk } from '../../sim/shrink/steps/index.ts';
 import type { ShrinkRequest } from '../../sim/shrink/steps/index.ts';
 import { followSteps, joinParts, readTrace, Recorder, stepOf } from '../../sim/trace/index.ts';
 import type { Step } from '../../sim/trace/index.ts';
@@ -151,14 +151,6 @@ describe('a shrink', () => {
     const large = shrinkOrFail({ ...five, makeWorld });
     expect(large.variant.nodes).toBe(5);
     expect(large.steps.length).toBeGreaterThan(steps.length);
-  });
-
-  slow('of several violations keeps the shortest', () => {
-    const found = [1, 100, 200].map((from) => violatingRun('prev-index-only', { from }));
-    const all = found.map((one) => shrinkOrFail(one).steps.length);
-    const polished = polish(found.length, (index) => found[index] ?? null);
-    expect(polished?.lengths).toEqual(all);
-    expect(polished?.best.steps.length).toBe(Math.min(...all));
   });
 });
 

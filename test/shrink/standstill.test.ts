@@ -3,12 +3,13 @@ import { readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { PROGRESS } from '../../sim/progress/monitors/core-progress.ts';
-import { failureIn, failureOf, recordFailure, recordWholeRun } from '../../sim/pipeline/index.ts';
+import { failureIn, failureOf, recordFailure } from '../../sim/pipeline/index.ts';
+import { recordWholeRun, type Recording } from '../../sim/play/play.ts';
 import { begin } from '../../sim/play/begin.ts';
 import { minimizeNow } from '../../sim/shrink/minimize.ts';
-import { search, type Recording } from '../../sim/pipeline/index.ts';
+import { search } from '../../sim/pipeline/index.ts';
 import type { Failure } from '../../sim/play/run.ts';
-import { asLivenessFailure } from '../../sim/shrink/liveness.ts';
+import { withStallCheck } from '../../sim/shrink/stall.ts';
 import { schedules } from '../../sim/frontends/property/index.ts';
 import { subject, subjectOf, type Subject, type SubjectInput } from '../../sim/load/run/subject.ts';
 import { editScenario } from '../../sim/scenario/index.ts';
@@ -31,7 +32,7 @@ async function failureOfSearch(scenario: Subject, strategy: string): Promise<Fai
 /** Shrinks and saves. The files must repeat the failure, and pass once `fix` is removed. */
 function expectShrunk(failure: Failure, most: number, fix = 'mutants'): Recording {
   const minimized = minimizeNow(failure);
-  expect(minimized.failure.faultFree).toBeDefined();
+  expect(minimized.failure.check).toBeDefined();
   expect(minimized.shrunk?.steps.length).toBeLessThanOrEqual(most);
   const kept = recordFailure(minimized) as Recording;
   const { file, catalogue } = failure.subject;
@@ -97,7 +98,7 @@ describe('the fault-free phase', () => {
     const failure = await failureOfRun(
       subject({ ...dueling, cluster_config: { nodes: 3 }, faults }),
     );
-    const closing = asLivenessFailure(failure)?.faultFree?.faults ?? [];
+    const closing = withStallCheck(failure)?.check?.faults ?? [];
     expect(closing).toContainEqual({ kind: 'restart', nodes: ['n1', 'n2', 'n3'] });
     expect(closing.filter(({ kind }) => kind === 'isolate')).toEqual([
       { kind: 'isolate', nodes: ['n3'] },
@@ -106,7 +107,7 @@ describe('the fault-free phase', () => {
   });
 
   test('is not checked before the faults of a long schedule have ended', async () => {
-    const failure = asLivenessFailure(await failureOfRun(subject(splitVotes))) as Failure;
+    const failure = withStallCheck(await failureOfRun(subject(splitVotes))) as Failure;
     const schedule = ['isolate n1 n2 n3', 'run 4s'];
     const { steps } = begin(
       subject({ ...splitVotes, invariants: ['raft/election-safety'], schedule }),

@@ -1,6 +1,6 @@
 /** Parts of a task on real threads: their order, their errors, and when workers start. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { defaultJobs, firstResult, inOrder } from '../../sim/support/threads/index.ts';
+import { defaultJobs, inOrder } from '../../sim/support/threads/index.ts';
 import { Pool } from '../../sim/support/threads/pool.ts';
 import { Refused, task, type Troubles } from './squares.ts';
 import { slow } from '../helpers/slow.ts';
@@ -60,11 +60,6 @@ test.each(['loading', 'working'] as const)(
     expect(performed).toEqual([0, 2, 3, 4, 1]);
   },
 );
-
-slow('there is a first result unless all workers fail', async () => {
-  expect(await firstResult(task, { throwsAt: 0 }, 2)).toMatchObject({ result: { square: 1 } });
-  expect(await firstResult(task, { throwsAt: 0 }, 1)).toBeNull();
-});
 
 test.each([
   [25, 100, 0],

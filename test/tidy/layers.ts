@@ -24,7 +24,7 @@ const nested = {
   support: 'io values threads package test-runner suggest syntax look',
   trace: 'metrics',
   search: 'model-checker',
-  shrink: 'steps',
+  shrink: 'loop steps',
   programs: 'machine node linux stand-ins wire compose maelstrom replicas cluster story',
   load: 'registry run',
   report: 'story viewer',
@@ -218,7 +218,8 @@ export const layers: readonly Layer[] = [
   },
   { folder: 'sim/search', may: sim('progress trace faults history engine') },
   { folder: 'sim/search/model-checker', may: sim('engine') },
-  { folder: 'sim/shrink/steps', may: sim('scenario search trace faults values engine') },
+  { folder: 'sim/shrink/loop', may: sim('engine') },
+  { folder: 'sim/shrink/steps', may: sim('loop scenario search trace faults values engine') },
   {
     folder: 'sim/report/viewer',
     may: [
@@ -240,11 +241,14 @@ export const layers: readonly Layer[] = [
     folder: 'sim/report',
     may: sim('viewer story steps registry trace scenario faults engine io'),
   },
-  { folder: 'sim/play', may: sim('steps search run trace scenario progress faults engine') },
+  {
+    folder: 'sim/play',
+    may: sim('steps search run trace scenario progress faults engine package'),
+  },
   {
     folder: 'sim/shrink',
     may: [
-      ...sim('play report steps search run registry trace scenario progress faults'),
+      ...sim('loop play report steps search run registry trace scenario progress faults'),
       ...sim('values engine threads io'),
     ],
   },
@@ -261,7 +265,7 @@ export const layers: readonly Layer[] = [
     folder: 'sim/frontends/property',
     may: [
       ...sim('pipeline report shrink search run registry trace scenario faults history engine io'),
-      ...sim('play steps progress evidence reasons classes package'),
+      ...sim('loop play steps progress evidence reasons classes package'),
       'invariants',
     ],
     packages: ['fast-check', 'vitest'],

@@ -13,7 +13,8 @@ import {
   isSameFailure,
   telling,
 } from '../../pipeline/index.ts';
-import { artifactsOf, openTrace, recordWholeRun, writeArtifacts } from '../../pipeline/index.ts';
+import { artifactsOf, openTrace, writeArtifacts } from '../../pipeline/index.ts';
+import { recordWholeRun } from '../../play/index.ts';
 import { derivedOwner, inherited, isRepeated, openOrigin } from '../../pipeline/index.ts';
 import { failedInRun, withOrigin } from '../../pipeline/index.ts';
 import type { Answer, Regression } from '../../pipeline/index.ts';

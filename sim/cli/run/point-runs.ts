@@ -12,7 +12,6 @@ import {
   firstLimit,
   originOfTrace,
   placeOf,
-  recordWholeRun,
   Regressions,
   saveWarningOfSeed,
   unshrunkText,
@@ -23,9 +22,9 @@ import {
   withWarningRuns,
   writeArtifacts,
 } from '../../pipeline/index.ts';
+import { recordWholeRun, type Failure } from '../../play/index.ts';
 import { confirmedNeeds } from '../../shrink/index.ts';
 import { drive } from '../../support/io/index.ts';
-import type { Failure } from '../../play/index.ts';
 import type {
   LimitedRun,
   Place,

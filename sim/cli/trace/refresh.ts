@@ -7,10 +7,10 @@ import {
   originOfTrace,
   recheck,
   recordFailure,
-  recordWholeRun,
   refreshArtifacts,
   withOrigin,
 } from '../../pipeline/index.ts';
+import { recordWholeRun } from '../../play/index.ts';
 import { minimize } from '../../shrink/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { replayPrepared, type Trace } from '../../trace/index.ts';

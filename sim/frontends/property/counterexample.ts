@@ -10,8 +10,8 @@ import {
   writeArtifacts,
   writeSaved,
 } from '../../pipeline/index.ts';
-import { needsTime } from '../../play/index.ts';
-import type { Origin, Place, Recording } from '../../pipeline/index.ts';
+import { needsTime, type Recording } from '../../play/index.ts';
+import type { Origin, Place } from '../../pipeline/index.ts';
 import { formatStory, foundAgainText, keptText, layOutFailure } from '../../report/index.ts';
 import { acceptTextOf, rareNeeds, type FailureParts } from '../../report/index.ts';
 import { shortestOf } from './candidates.ts';

@@ -4,7 +4,8 @@ import { tallyRun, type Tally } from '../../evidence/index.ts';
 import { perSubject, type Subject } from '../../load/run/index.ts';
 import { messagesOf, type Reason } from '../../reasons/index.ts';
 import { joinedVerdict, withOptions } from '../../pipeline/index.ts';
-import type { Recording, Verdict } from '../../pipeline/index.ts';
+import type { Recording } from '../../play/index.ts';
+import type { Verdict } from '../../pipeline/index.ts';
 import type { Search } from '../../search/index.ts';
 import { maskSecrets } from '../../support/io/index.ts';
 

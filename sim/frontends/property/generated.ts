@@ -8,7 +8,7 @@ import { openScenario } from '../../load/run/index.ts';
 import type { ProtocolModule, Subject, SubjectInput } from '../../load/run/index.ts';
 import { formatProblems } from '../../scenario/index.ts';
 import { runScenario, type ScenarioRun } from '../../trace/index.ts';
-import { recordWholeRun, type Recording } from '../../pipeline/index.ts';
+import { recordWholeRun, type Recording } from '../../play/index.ts';
 import { blamedIn, historyIn, holdsIn, runContextOf, createRunContext } from './holds.ts';
 import { withStoryOf } from './story.ts';
 import { subject } from './subject.ts';

@@ -1,5 +1,6 @@
 /** Where the files of a property go. */
-import { testNameOf, type Place, type Recording } from '../../pipeline/index.ts';
+import { testNameOf, type Place } from '../../pipeline/index.ts';
+import type { Recording } from '../../play/index.ts';
 import { runningTest } from '../../support/io/index.ts';
 import { runIdOf } from '../../trace/index.ts';
 

@@ -1,7 +1,7 @@
 /** A fast-check arbitrary for whole scenarios: cluster, clients, network, faults and duration. */
 import * as fc from 'fast-check';
 import type { FaultDraft } from '../../faults/index.ts';
-import { fewer } from '../../shrink/steps/index.ts';
+import { fewer } from '../../shrink/loop/index.ts';
 import { Drafted, smaller } from './drafted.ts';
 import {
   drawFaults,

@@ -3,8 +3,14 @@ import * as fc from 'fast-check';
 import { expireLeases, type Violation, type World, unlessKnown } from '../../engine/index.ts';
 import type { ClientHistory } from '../../history/index.ts';
 import { describe, recordFailure, replayRecorded } from '../../pipeline/index.ts';
-import { Notes, variantWorld, type Failure, type RecordedRun } from '../../play/index.ts';
-import type { Origin, Recording, SavedFailure } from '../../pipeline/index.ts';
+import {
+  Notes,
+  variantWorld,
+  type Failure,
+  type RecordedRun,
+  type Recording,
+} from '../../play/index.ts';
+import type { Origin, SavedFailure } from '../../pipeline/index.ts';
 import type { ShrunkFailure } from '../../shrink/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { variantOf, type Shrunk, type Variant } from '../../shrink/steps/index.ts';

@@ -9,10 +9,9 @@ import {
   searchOf,
   tuned,
   type Player,
-  type Recording,
   type SeededRun,
 } from '../../pipeline/index.ts';
-import { begin, Notes, type RecordedRun } from '../../play/index.ts';
+import { begin, Notes, type RecordedRun, type Recording } from '../../play/index.ts';
 import { shrinkWarningNow } from '../../shrink/index.ts';
 import {
   beginProbedRuns,

@@ -22,8 +22,10 @@ export function failedRunOf(failure: Failure, signal?: AbortSignal): FailedRun {
   const { subject, seed, violation } = failure;
   const isInterrupted = (): boolean => signal?.aborted === true;
   function* repeat(other: Subject): ReturnType<FailedRun['repeat']> {
-    const played = yield* play({ ...failure, subject: other }, {}, isInterrupted);
-    return isInterrupted() ? undefined : played?.world.violation;
+    const played = yield* stepsAside(
+      play({ ...failure, subject: other }, { interrupted: isInterrupted }),
+    );
+    return isInterrupted() ? undefined : played?.violation;
   }
   return { subject, seed, violation, repeat };
 }

@@ -1,14 +1,11 @@
 /** Plays the runs of one scenario and seed that `concludeGiven` asks for. */
-import { FINAL_CHECK, timed, workOf, type World } from '../../engine/index.ts';
+import { playNoting } from '../../play/index.ts';
+import { FINAL_CHECK, timed, workOf, type Work, type World } from '../../engine/index.ts';
 import { wholePhaseUs } from '../../progress/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { runsOfErrors, runUntil, StepNotes } from '../../search/index.ts';
 import type { PlayedTimeline, Playing, Repeater, RunTimeline } from '../../search/index.ts';
-import { runInSlices } from '../../trace/index.ts';
-import { prepareWith, type Work } from '../../play/index.ts';
 import { dueAtDuration, usualRunOf } from './usual-run.ts';
-
-const SLICE_EVENTS = 512;
 
 export class TimelinePlayer implements Repeater {
   readonly usual: Repeater['usual'];
@@ -43,13 +40,10 @@ export class TimelinePlayer implements Repeater {
 
   *fixed(timeline: RunTimeline, watch?: (world: World) => void): Playing {
     const notes = new StepNotes();
-    const begin = (world: World): void => {
-      notes.follow(world);
-      watch?.(world);
-    };
-    const options = { observers: [Object.assign(notes, { begin })], interrupted: this.interrupted };
-    const prepared = prepareWith(this.subject, this.seed, timeline);
-    const { world } = yield* this.perform(runInSlices(prepared, options, SLICE_EVENTS), timeline);
+    const { subject, seed, interrupted } = this;
+    const observers = watch ? [{ begin: watch, afterEvent() {} }] : [];
+    const playing = playNoting({ subject, seed, timeline }, { observers, interrupted }, notes);
+    const { world } = yield* this.perform(playing, timeline);
     this.notes.set(world, notes);
     this.work += workOf(world);
     return this.runOf(world, timeline);

@@ -2,7 +2,7 @@
 import { LONGEST_US, run, waitsForProgress, type World } from '../../engine/index.ts';
 import { subjectOf, type Subject } from '../../load/run/index.ts';
 import { runScenario } from '../../trace/index.ts';
-import type { Recording } from '../save/as-scenario.ts';
+import type { Recording } from '../../play/index.ts';
 
 const MORE_US = 15 * 60_000_000;
 /** Programs that poll get less: this multiple of the events that they have had, or `FEW_EVENTS`. */

@@ -1,7 +1,7 @@
 /** Measures how much of a saved run the code still repeats, without storing the run. */
 import type { Subject } from '../../load/run/index.ts';
 import { identityOf, textHash, type TraceEvent } from '../../trace/index.ts';
-import { recordWholeRun } from '../save/as-scenario.ts';
+import { recordWholeRun } from '../../play/index.ts';
 
 export interface Course {
   readonly events: number;

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { accepts, failureId } from '../../engine/index.ts';
+import { accepts, failureId, type Work } from '../../engine/index.ts';
 import type { Tally } from '../../evidence/index.ts';
 import {
   draftOf,
@@ -31,7 +31,7 @@ import { packageVersion } from '../../support/package/index.ts';
 import { newerRelease, printable } from '../../support/values/index.ts';
 import type { Trace } from '../../trace/index.ts';
 import { withUsualRun } from '../ending/usual-run.ts';
-import type { Failure, Work } from '../../play/index.ts';
+import type { Failure } from '../../play/index.ts';
 import { withoutDrawnFaults } from '../find/fault-model.ts';
 import { warningsIn } from '../find/early-warnings.ts';
 import { violationOf } from '../from-trace.ts';

@@ -1,7 +1,7 @@
 /** The runs that look for one past failure, one at a time, so that the caller sets their budget. */
-import { WARNING_GROUP, type Violation } from '../../engine/index.ts';
+import { WARNING_GROUP, type Violation, type Work } from '../../engine/index.ts';
 import { mayBeEntryFor, nodeKindOf } from '../../scenario/index.ts';
-import type { Failure, Work } from '../../play/index.ts';
+import type { Failure } from '../../play/index.ts';
 import { isSameFailure, pastNewerCheck, type Regression } from './known.ts';
 import { nearSchedule } from './near-schedule.ts';
 import { nearTimeline } from './near-timeline.ts';

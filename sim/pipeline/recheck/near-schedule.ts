@@ -2,14 +2,28 @@
  * Runs near a schedule. Where a step is not possible, other events happen until it is. No event
  * overtakes one that a search would perform first, so correct code is not accused.
  */
-import { byAge, EventKind, eventIdentity, eventStem, findPending } from '../../engine/index.ts';
-import { endingIn, isEventual, mayHappen, overdueBefore, takeSteps } from '../../engine/index.ts';
-import { UnderSearch, type PendingEvent, type PrefixStep, type World } from '../../engine/index.ts';
-import { commandsFor, isMemberCheck, lastEventOfCheck } from '../../progress/index.ts';
+import { isMemberCheck, lastEventOfCheck, sendCommands } from '../../progress/index.ts';
+import {
+  byAge,
+  endingIn,
+  eventIdentity,
+  EventKind,
+  eventStem,
+  findPending,
+  isEventual,
+  mayHappen,
+  overdueBefore,
+  takeSteps,
+  UnderSearch,
+  type PendingEvent,
+  type PrefixStep,
+  type Work,
+  type World,
+} from '../../engine/index.ts';
 import { isProbe } from '../../faults/index.ts';
-import { runUntilTime, scriptSteps, type Prepared } from '../../scenario/index.ts';
+import { scriptSteps, type Prepared } from '../../scenario/index.ts';
 import { Rng } from '../../search/index.ts';
-import { punctual, type Failure, type Work } from '../../play/index.ts';
+import { punctual, type Failure } from '../../play/index.ts';
 import { limitsLateness } from '../../shrink/index.ts';
 import { hostsOf } from './anchors.ts';
 import type { Regression } from './known.ts';
@@ -95,7 +109,9 @@ function guided(
       else step();
     }
     if (endsWithCheck) {
-      const isCut = !checkMembers(world);
+      const lastEvent = lastEventOfCheck(world);
+      sendCommands(world);
+      const isCut = world.counters.events >= lastEvent;
       const isDone = !world.unjudged.includes(invariant) && endingIn(world).length === 0;
       limits.untilUs = world.now + (isCut || isDone ? 0 : scenario.duration);
     }
@@ -124,16 +140,6 @@ function beforeCheck(steps: readonly Step[], attempt: number): readonly Step[] {
   );
   const lastChosen = kept.findLastIndex(({ type }) => type === 'perform');
   return steps.slice(0, Math.max(first, lastChosen + 1));
-}
-
-/** Returns false if the check has met its limit of events. */
-function checkMembers(world: World): boolean {
-  const lastEvent = lastEventOfCheck(world);
-  for (const { request, waitUs } of commandsFor(world)) {
-    scriptSteps([{ type: 'fault', fault: request }], Infinity)[0]?.(world);
-    if (!runUntilTime(world, world.now + waitUs, lastEvent)) return false;
-  }
-  return true;
 }
 
 const stemIn = (name: string) => name.replace(/#.*/, '').split(/\s+/, 2).join(' ');

@@ -1,11 +1,11 @@
 /** Runs near a timed failure: its faults and requests at the same kinds of moments. */
-import { eventStem, isMapping, type World } from '../../engine/index.ts';
+import { eventStem, isMapping, type Work, type World } from '../../engine/index.ts';
 import { permits, type TimedFault } from '../../faults/index.ts';
 import { draftOf, perSubject, tryChanged, type Subject } from '../../load/run/index.ts';
 import { searchedModelOf } from '../../scenario/index.ts';
 import { Rng, type RunTimeline } from '../../search/index.ts';
 import { matchesHidden } from '../../support/values/index.ts';
-import type { Failure, Work } from '../../play/index.ts';
+import type { Failure } from '../../play/index.ts';
 import { withTimelineApart } from '../from-trace.ts';
 import { hostsOf, kindOfEvent, type Anchor } from './anchors.ts';
 import type { Regression } from './known.ts';

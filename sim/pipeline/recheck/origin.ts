@@ -6,7 +6,7 @@ import { subjectOf, tryChanged, type Subject } from '../../load/run/index.ts';
 import { migratedChanges, removing } from '../../scenario/index.ts';
 import { withSearch, type Trace } from '../../trace/index.ts';
 import { withoutDrawnFaults } from '../find/fault-model.ts';
-import type { Recording } from '../save/as-scenario.ts';
+import type { Recording } from '../../play/index.ts';
 import type { ShrunkFailure } from '../../shrink/index.ts';
 import { asEdits, changesBetween, isChangeable, OF_RUN, valueAt, withNodes } from './changes.ts';
 import type { Changes } from './changes.ts';

@@ -1,24 +1,29 @@
 /** Performs the runs of a recheck, and counts their work. */
-import { stepsAside, handlersDoNotThrow, runFact, workOf } from '../../engine/index.ts';
-import type { KnownEntry, Observer, World } from '../../engine/index.ts';
+import { play, playNoting, type Failure, type Run } from '../../play/index.ts';
+import {
+  handlersDoNotThrow,
+  runFact,
+  stepsAside,
+  workOf,
+  type KnownEntry,
+  type Observer,
+  type Work,
+  type World,
+} from '../../engine/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { nodeKindOf, type Prepared } from '../../scenario/index.ts';
 import { concludeGiven, StepNotes, type FaultTimes } from '../../search/index.ts';
-import { runInSlices } from '../../trace/index.ts';
 import { TimelinePlayer } from '../ending/timeline-player.ts';
 import { withEndedChecks } from '../failure.ts';
-import { prepareWith, type Failure, type Work } from '../../play/index.ts';
 import { goingPast, warningsIn } from '../find/early-warnings.ts';
 
-export interface Candidate extends Pick<Failure, 'subject' | 'seed' | 'timeline'> {
+export interface Candidate extends Run {
   /** Default: `as-written`. */
   readonly times?: FaultTimes;
 }
 
 /** Why the failure of a run does not count. */
 export type Excuse = 'late-exit' | 'stops-without-faults';
-
-const SLICE = 32;
 
 function isTested(world: World, invariant: string, key = ''): boolean {
   const { unjudged, faultsPending, nodes, watchers } = world;
@@ -83,16 +88,12 @@ export class Player {
     candidate: Candidate,
     adapt: (one: Prepared) => Prepared,
   ): Work<Failure | null> {
-    const { subject, seed, timeline } = candidate;
+    const { times: _, ...run } = candidate;
     const notes = new StepNotes();
-    const observers = [Object.assign(notes, { begin: (world: World) => notes.follow(world) })];
-    const prepared = adapt(prepareWith(subject, seed, timeline));
-    const world = yield* this.run(prepared, { observers, interrupted: this.isOver });
-    const { violation } = world;
-    const run = { subject, seed, ...(timeline && { timeline }) };
-    const failure = violation && { ...run, violation, steps: notes.steps, atEnd: notes.isOver };
+    const { world, failure } = yield* playNoting(run, { adapt, interrupted: this.isOver }, notes);
+    this.work += workOf(world);
     this.note(world);
-    if (subject.scenario.schedule.length > 0) return failure;
+    if (run.subject.scenario.schedule.length > 0) return failure;
     if (failure === null && this.isOver()) return null;
     return yield* this.concluded(candidate, world, notes, failure);
   }
@@ -136,27 +137,9 @@ export class Player {
   }
 
   /** Shows the beginning of a run to an observer. */
-  *look(candidate: Candidate, hasSeen: () => boolean, observer: Observer): Work<void> {
-    const { subject, seed, timeline } = candidate;
-    let isPause = false;
-    const onPause = (): void => void (isPause = true);
-    // The work of this run must not depend on its pauses.
-    const interrupted = (): boolean => {
-      const endsSlice = !isPause;
-      isPause = false;
-      return (endsSlice && hasSeen()) || this.isOver();
-    };
-    const options = { observers: [observer], interrupted, onPause };
-    yield* this.run(prepareWith(subject, seed, timeline), options);
-  }
-
-  private *run(prepared: Prepared, options: Parameters<typeof runInSlices>[1]): Work<World> {
-    for (const slices = runInSlices(prepared, options, SLICE); ;) {
-      const { done, value } = slices.next();
-      yield;
-      if (done !== true) continue;
-      this.work += workOf(value.world);
-      return value.world;
-    }
+  *look(run: Run, hasSeen: () => boolean, observer: Observer): Work<void> {
+    const how = { observers: [observer], stopsAt: hasSeen, interrupted: this.isOver };
+    const world = yield* play(run, how);
+    this.work += workOf(world);
   }
 }

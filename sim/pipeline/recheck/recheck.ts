@@ -3,7 +3,7 @@ import { nodeKindOf } from '../../scenario/index.ts';
 import { Activity, drive } from '../../support/io/index.ts';
 import { printable } from '../../support/values/index.ts';
 import { withUsualRun } from '../ending/usual-run.ts';
-import type { Work } from '../../play/index.ts';
+import type { Work } from '../../engine/index.ts';
 import { settlerOf } from '../../load/run/index.ts';
 import { searchAnew, type AnewOptions, type Searched } from './anew.ts';
 import { repeatedEvents } from './course.ts';

@@ -1,5 +1,5 @@
 /** The share of a test's work that the runs near its saved runs get, for all files together. */
-import type { Work } from '../../play/index.ts';
+import type { Work } from '../../engine/index.ts';
 import type { Inquiry } from './inquiry.ts';
 
 export const SHARE_OF_TEST = 1 / 5;

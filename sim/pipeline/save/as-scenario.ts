@@ -1,63 +1,42 @@
 /** Writes a violating run as a scenario that reproduces it, and records that scenario's run. */
+import { writtenDemand, type StallCheck } from '../../progress/index.ts';
 import {
-  endSearchFaults,
-  timed,
-  World,
-  type FaultAction,
-  type Violation,
-} from '../../engine/index.ts';
-import { packageVersion } from '../../support/package/index.ts';
-import type { RunTimeline } from '../../search/index.ts';
-import { formatDuration } from '../../support/values/index.ts';
-import {
+  aboutOf,
   begin,
-  quietUntil,
+  playNow,
   readyWorld,
+  recordWholeRun,
   variantEdits,
   variantWorld,
   type Failure,
-  type FaultFreePhase,
+  type Recording,
 } from '../../play/index.ts';
+import { timed, World, type FaultAction, type Violation } from '../../engine/index.ts';
+import type { RunTimeline } from '../../search/index.ts';
+import { formatDuration } from '../../support/values/index.ts';
 import { shrinkRequestOf, type ShrunkFailure } from '../../shrink/index.ts';
 import { withEndedChecks } from '../failure.ts';
 import { isWithinModel, withPauses } from './pauses.ts';
 import { randomFaultsEnd, showingOnly } from '../../scenario/index.ts';
 import { LONGEST_TEXT, removing, setting, writeEntry, type Edit } from '../../scenario/index.ts';
-import { faultText, probe, writeFault, type Fault, type WrittenStep } from '../../faults/index.ts';
-import { isMemberCheck, PROBE_US, sendCommands } from '../../progress/index.ts';
+import { faultText, writeFault, type Fault, type WrittenStep } from '../../faults/index.ts';
 import {
   recordSteps,
   requestsInFlight,
   scheduleOf,
   type Shrunk,
 } from '../../shrink/steps/index.ts';
-import {
-  followSteps,
-  joinParts,
-  readTrace,
-  runScenario,
-  type Step,
-  type Trace,
-} from '../../trace/index.ts';
+import { followSteps, readTrace, type Step } from '../../trace/index.ts';
 import { draftOf, tryChanged, type Subject } from '../../load/run/index.ts';
-
-export interface Recording {
-  /** The scenario. It has the steps as its `schedule` if a schedule can express them. */
-  readonly text: string;
-  readonly hasSchedule: boolean;
-  readonly bytes: Uint8Array;
-  readonly trace: Trace;
-}
 
 /** Null if no scenario leads to the violation. */
 export function recordAsScenario({ failure, shrunk }: ShrunkFailure): Recording | null {
-  const { subject, seed, timeline, faultFree } = failure;
+  const { subject, seed, timeline, check } = failure;
   if (timeline !== undefined) return recordTimeline(failure, timeline);
   const { variant, violation, steps } = shrunk ?? shrinkRequestOf(failure);
   const run = { variant, violation, steps };
-  if (faultFree !== undefined) {
-    const record = (isExact: boolean) =>
-      recordWithFaultFreePhase(subject, run, faultFree, seed, isExact);
+  if (check !== undefined) {
+    const record = (isExact: boolean) => recordStall(subject, run, check, seed, isExact);
     return record(false) ?? record(true);
   }
   const untuned = withoutIdleTuning(subject, run, seed);
@@ -125,24 +104,11 @@ function withoutIdleTuning(searched: Subject, run: Run, seed: string): Subject {
   }, searched);
 }
 
-/** Runs the scenario unchanged and records its trace. */
-export function recordWholeRun(subject: Subject, seed: string): Recording | null {
-  const { text, file, scenario } = subject;
-  if (text.length > LONGEST_TEXT) return null;
-  const parts: Uint8Array[] = [];
-  const about = { engine: packageVersion(), file, text, mutants: scenario.mutants };
-  const sink = (part: Uint8Array) => void parts.push(part);
-  runScenario(subject.prepare(seed), { record: { about, sink } });
-  const bytes = joinParts(parts);
-  const { trace } = readTrace(bytes);
-  return trace === null ? null : { text, hasSchedule: true, bytes, trace };
-}
-
-/** Records a liveness failure as a schedule after which the scenario continues. */
-function recordWithFaultFreePhase(
+/** Records a stall as a schedule after which the scenario continues. */
+function recordStall(
   subject: Subject,
   run: Run,
-  phase: FaultFreePhase,
+  check: StallCheck,
   seed: string,
   isExact: boolean,
 ): Recording | null {
@@ -157,12 +123,10 @@ function recordWithFaultFreePhase(
   const steps = withPauses(bare.prepare(seed).world, run.steps);
   const written = scheduleOf(world, nameable(world, steps), isExact);
   const requests = isExact ? [] : requestsInFlight(world);
-  const closing = phase.faults.filter((fault) => changes(world, fault));
+  const closing = check.faults.filter((fault) => changes(world, fault));
   // The invariant's deadline counts from a fault, so keep one even if it has no effect.
   if (closing.length === 0 && steps.length > 0) closing.push({ kind: 'heal', what: 'messages' });
-  const { probes, endUs } = isMemberCheck(violation.invariant)
-    ? commandsAfter(world)
-    : probesAfter(world, phase);
+  const { steps: probes, endUs } = writtenDemand(world, check);
   const duration = { path: ['duration'], value: formatDuration(Math.ceil(endUs / 1000) * 1000) };
   // Steps may skip enough time for the invariant to fail before the faults end. In that case the
   // faults end in a timeline: the invariant waits for the timeline, which waits for the schedule.
@@ -173,31 +137,6 @@ function recordWithFaultFreePhase(
   const scheduled = schedule && write(schedule, duration, ...(isEarly ? [timeline] : []));
   const kept = scheduled && recordWholeRun(scheduled, seed);
   return kept?.trace.footer?.violation?.invariant === violation.invariant ? kept : null;
-}
-
-/** The requests of a fault-free phase as the steps of a schedule, and the end of that phase. */
-interface WrittenPhase {
-  readonly probes: readonly WrittenStep[];
-  readonly endUs: number;
-}
-
-function probesAfter(world: World, phase: FaultFreePhase): WrittenPhase {
-  const probes = Array.from({ length: phase.probes }, (_, i) => [
-    `run ${formatDuration(i === 0 ? phase.forUs : PROBE_US)}`,
-    writeFault(probe(i + 1)),
-  ]).flat();
-  const endUs = quietUntil(world, phase) + phase.probes * PROBE_US;
-  return { probes, endUs };
-}
-
-/** Plays the phase, because the receiver of each command depends on who leads by then. */
-function commandsAfter(world: World): WrittenPhase {
-  endSearchFaults(world);
-  const probes = sendCommands(world).flatMap(({ request, waitUs }) => [
-    writeFault(request),
-    `run ${formatDuration(waitUs)}`,
-  ]);
-  return { probes, endUs: world.now };
 }
 
 /**
@@ -239,7 +178,7 @@ function recordAsSchedule(subject: Subject, run: Run, seed: string): Recording |
     const schedule = scheduleOf(fresh, nameable(fresh, steps), isExact);
     const written = schedule && write(schedule);
     // A step may name a node that the variant has removed, which makes the schedule invalid.
-    if (!written || !isViolated(runScenario(written.prepare(seed)).violation)) return null;
+    if (!written || !isViolated(playNow({ subject: written, seed }).violation)) return null;
     return written.text.length > LONGEST_TEXT ? null : written;
   };
   const scheduled = failing(false);
@@ -247,12 +186,10 @@ function recordAsSchedule(subject: Subject, run: Run, seed: string): Recording |
   const exact = scheduled === null && failing(true);
   if (exact) return recordWholeRun(exact, seed);
   if (scheduled === null) return null;
-  const { text, file } = scheduled;
-  const about = { engine: packageVersion(), file, text, mutants: subject.scenario.mutants };
   // A schedule may move a step (a request is written where it arrives), so record what it does.
   const done = begin(scheduled, seed).steps;
-  const { bytes, world } = recordSteps(scheduled.prepare(seed).world, done, about);
+  const { bytes, world } = recordSteps(scheduled.prepare(seed).world, done, aboutOf(scheduled));
   const { trace } = readTrace(bytes);
   if (trace === null || !isViolated(world.violation)) return null;
-  return { text, hasSchedule: true, bytes, trace };
+  return { text: scheduled.text, hasSchedule: true, bytes, trace };
 }

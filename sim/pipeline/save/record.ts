@@ -4,7 +4,8 @@ import { subjectOf, type Subject } from '../../load/run/index.ts';
 import { followPrepared } from '../../trace/index.ts';
 import type { ShrunkFailure } from '../../shrink/index.ts';
 import { recordAsPlayed } from './as-played.ts';
-import { recordAsScenario, type Recording } from './as-scenario.ts';
+import { recordAsScenario } from './as-scenario.ts';
+import type { Recording } from '../../play/index.ts';
 
 /** Null only by a bug of Schism, or if the user's code is not deterministic. */
 export function recordFailure(run: ShrunkFailure): Recording | null {

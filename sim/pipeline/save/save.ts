@@ -1,4 +1,5 @@
 /** Saves a failed run: its trace, its scenario, its reports and its logs. */
+import { playNow, type Recording } from '../../play/index.ts';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import {
@@ -18,7 +19,6 @@ import {
   type Style,
 } from '../../support/io/index.ts';
 import { isSameFile, maskedValue, RunError, withFolderLock } from '../../support/io/index.ts';
-import { packageVersion } from '../../support/package/index.ts';
 import { movedText, withoutSecrets } from '../../load/registry/index.ts';
 import {
   acceptTextOf,
@@ -41,7 +41,7 @@ import type { Subject } from '../../load/run/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
 import { runsOfErrors, type Found } from '../../search/index.ts';
 import { withoutAppendix, type FullStory, type Harm } from '../../report/story/index.ts';
-import { joinParts, runScenario, withSavedBy, withStory, type Trace } from '../../trace/index.ts';
+import { joinParts, withSavedBy, withStory, type Trace } from '../../trace/index.ts';
 import { withoutDrawnFaults } from '../find/fault-model.ts';
 import { warningsIn } from '../find/early-warnings.ts';
 import { firstWrongStep } from '../find/follow-through.ts';
@@ -53,7 +53,7 @@ import type { FinallyExamined } from '../explain/harm.ts';
 import { passesWithMoreTime } from '../explain/more-time.ts';
 import { machineNeeds, type ShrunkFailure } from '../../shrink/index.ts';
 import { originOf, withOrigin, type Origin, type TracedFailure } from '../recheck/origin.ts';
-import { withTimeline, type Recording } from './as-scenario.ts';
+import { withTimeline } from './as-scenario.ts';
 import { recordFailure } from './record.ts';
 import type { Target } from '../target.ts';
 import { tunedOptionsIn } from '../find/tuning.ts';
@@ -225,7 +225,7 @@ export function describe(shortest: ExaminedFailure, expecting: Subject): SavedFa
       after: requests.of(lasting(subject.scenario, timeline), seed).length,
     },
     nodes: clusterSizes(shortest, expecting),
-    endsFaultFree: failure.faultFree !== undefined,
+    endsFaultFree: failure.check !== undefined,
     lengths,
     tunedOptions: kept === null ? [] : tunedOptionsIn(subject, kept.text),
     machine:
@@ -339,17 +339,13 @@ function runOfError({ cause, data }: RunError, target: Target): LoggedRun | null
  * trace. Returns null if the run does not reach the limit again.
  */
 function saveLimit({ subject, seed }: LoggedRun, place: Place, style: Style): string | null {
-  const { text, file, scenario } = subject;
-  const about = { engine: packageVersion(), file, text, mutants: scenario.mutants };
+  const { text } = subject;
   const parts: Uint8Array[] = [];
   let hasBegun = false;
   const story = storyFor(subject);
   const observers = [story, { begin: () => void (hasBegun = true), afterEvent() {} }];
   try {
-    runScenario(subject.prepare(seed), {
-      observers,
-      record: { about, sink: (part) => void parts.push(part) },
-    });
+    playNow({ subject, seed }, { observers, sink: (part) => void parts.push(part) });
     return null;
   } catch (again) {
     if (!(again instanceof EndlessError) || !hasBegun) return null;

@@ -9,10 +9,9 @@ import { formatStory, printable, replayStory, storyJson, storyLines } from '../.
 import { count } from '../../report/story/index.ts';
 import { noteText, number, quoted, table, widthOf, wrapped } from '../../support/io/index.ts';
 import type { Style } from '../../support/io/index.ts';
-import type { Failure } from '../../play/index.ts';
+import { recordWholeRun, type Failure } from '../../play/index.ts';
 import { tunedOptionsIn } from '../find/tuning.ts';
 import { beside, type Place } from '../save/place.ts';
-import { recordWholeRun } from '../save/as-scenario.ts';
 import { writeArtifacts } from '../save/save.ts';
 import { doubtsAtGoal, goalsOf } from './goals.ts';
 import { shrinkWitness } from './shrink.ts';

@@ -2,21 +2,20 @@
  * Shrinks a run that has reached a goal, and writes it as a scenario. The premise stays: the
  * schedule, `initial` and the number of nodes.
  */
+import { begin, playNow, variantEdits, variantWorld, type Failure } from '../../play/index.ts';
 import { aside, isEventual, setAside, UnderSearch, type World } from '../../engine/index.ts';
 import { isSometimesRule, SHOWS } from '../../evidence/index.ts';
 import type { WrittenStep } from '../../faults/index.ts';
 import { draftOf, tryChanged, type Subject } from '../../load/run/index.ts';
 import { removing, setting, type Edit } from '../../scenario/index.ts';
-import { scheduleOf, type MakeWorld, type Variant } from '../../shrink/steps/index.ts';
-import { runScenario, type Step } from '../../trace/index.ts';
+import { scheduleOf, shrink, type MakeWorld, type Variant } from '../../shrink/steps/index.ts';
+import type { Step } from '../../trace/index.ts';
 import {
   limitsLateness,
   minimize,
   shrinkRequestOf,
-  shrinkUntil,
   withinAssumptions,
 } from '../../shrink/index.ts';
-import { begin, variantEdits, variantWorld, type Failure } from '../../play/index.ts';
 import { withTimeline } from '../save/as-scenario.ts';
 
 /** The work of a shrink. It is less than that of a failure, because the search waits for it. */
@@ -65,7 +64,7 @@ function asTimeline(run: Failure, isMinimal: boolean, found = run): ShrunkWitnes
   };
   const whole = lasting(timeline.durationUs);
   if (whole === null) return null;
-  const reachedUs = runScenario(whole.prepare(seed)).virtualUs;
+  const reachedUs = playNow({ subject: whole, seed }).now;
   return { subject: lasting(reachedUs + 1) ?? whole, isMinimal };
 }
 
@@ -85,7 +84,7 @@ function byEvents(run: Failure, isOutOfTime: () => boolean): ShrunkWitness | nul
     return world;
   };
   const steps = run.steps.slice(premise.steps.length);
-  const shrunk = shrinkUntil({ ...request, makeWorld, steps, budget: BUDGET }, isOutOfTime);
+  const shrunk = shrink({ ...request, makeWorld, steps, budget: BUDGET, interrupted: isOutOfTime });
   const written = (variant: Variant, all: readonly Step[], isMinimal: boolean) => {
     // A schedule can name only the oldest of several equal messages.
     const nameable = all.map((step) => ({ ...step, nth: 0 }));
@@ -151,6 +150,6 @@ function askingOnlyGoal({ subject, seed, violation }: Failure): Edit[] {
 
 /** The subject if its run reaches the goal, and otherwise null. */
 function reaching(subject: Subject | null, { seed, violation }: Failure): Subject | null {
-  const ended = subject && aside(() => runScenario(subject.prepare(seed)));
+  const ended = subject && aside(() => playNow({ subject, seed }));
   return ended?.violation?.invariant === violation.invariant ? subject : null;
 }

@@ -1,16 +1,12 @@
 /** The shrinker: reduces a failing run to the few events that matter. */
-export { rangesToRemove } from './delta.ts';
-export { fewer } from './fewer.ts';
 export { withRequestNumber } from './note.ts';
 export { resolvedFault } from './passes/world.ts';
-export { polish } from './polish.ts';
 export { recordSteps } from './record.ts';
 export { shrunkEdits, shrunkScenario } from './scenario.ts';
 export { requestsInFlight, scheduleOf } from './schedule.ts';
-export { BUDGET_BY_EVENTS, shrink } from './shrink.ts';
+export { BUDGET_BY_EVENTS, shrink, shrinkSteps } from './shrink.ts';
 export type { ShrinkRequest, Shrunk } from './shrink.ts';
 export { storyOf, storyText } from './story.ts';
 export { applyVariant, variantOf, worldsOf } from './variant.ts';
 export type { MakeWorld, Variant } from './variant.ts';
-export { sharedVerdicts } from './verdicts.ts';
 export { isSameKind } from './violation.ts';

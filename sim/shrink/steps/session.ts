@@ -2,19 +2,28 @@
  * The state of one shrink: the shortest violating list of moves so far, with snapshots along it. A
  * candidate starts from the snapshot before its first difference.
  */
-import { aside, EventKind, takeSteps } from '../../engine/index.ts';
-import { rebuildWorkOf, SCRIPTED_COMMANDS, shrinkWorkOf } from '../../engine/index.ts';
-import type { FaultAction, Violation, World } from '../../engine/index.ts';
+import {
+  aside,
+  EventKind,
+  rebuildWorkOf,
+  SCRIPTED_COMMANDS,
+  shrinkWorkOf,
+  takeSteps,
+  type FaultAction,
+  type Violation,
+  type Work,
+  type World,
+} from '../../engine/index.ts';
 import { giveInputs } from '../../trace/index.ts';
+import { Budget, LEAST_TRIES, type Limits } from '../loop/index.ts';
 import { byCause, type Find } from './causes.ts';
 import { findMove, handshakeFor, isExactly, moveOf, type Move } from './move.ts';
 import { performNoted, type ShownBy } from './note.ts';
 import { ShortWaits, type Accepted, type ShortWait } from './short-waits.ts';
 import type { MakeWorld, Variant } from './variant.ts';
 import { isSameKind } from './violation.ts';
-import { Verdicts } from './verdicts.ts';
 
-export interface SessionOptions {
+export interface SessionOptions extends Limits {
   readonly makeWorld: MakeWorld;
   /** The violation to reproduce. */
   readonly violation: Violation;
@@ -24,11 +33,8 @@ export interface SessionOptions {
   readonly shortWaits?: readonly ShortWait[] | undefined;
   readonly allows?: ((fault: FaultAction) => boolean) | undefined;
   readonly shownBy?: ShownBy | undefined;
-  /** The work that all candidates together may do. */
-  readonly budget: number;
   /** The most events that were pending at once in the original run. */
   readonly mostPending: number;
-  readonly interrupted: () => boolean;
   /** Called after each candidate that was accepted. */
   readonly accepted: (session: Session) => void;
 }
@@ -38,9 +44,6 @@ export interface Better {
   readonly moves: readonly Move[];
   readonly shared: number;
 }
-
-/** Tries a candidate by index. It changes only the session's counters. */
-type Probe = (index: number) => Better | null;
 
 interface Snapshot {
   /** How many moves have been performed. */
@@ -64,63 +67,33 @@ const BACKLOG = 4000;
 /** The most segments that are delivered to make way for one move. */
 const HANDSHAKE = 3;
 
-/** A pass gets at least this many candidates after each gain, however costly they are. */
-const LEAST_TRIES = 12;
-
-/** How many candidates ahead threads may work. */
-const WINDOW = 64;
-
-export class Session {
+export class Session extends Budget {
   /** The best so far; empty before `begin`. */
   moves: readonly Move[] = [];
   variant: Variant;
   violation: Violation;
-  /** Candidates tried. */
-  replays = 0;
-  /** The work done, excluding what snapshots saved. */
-  work = 0;
   private readonly options: SessionOptions;
-  private readonly verdicts: Verdicts;
   private root: World | null = null;
   private snapshots: Snapshot[] = [];
-  /** What the current pass may do without a gain, and the totals at its latest gain. */
-  private patience = { inVain: Infinity, work: 0, replays: 0 };
   private readonly shortWaits: ShortWaits;
-  /** The work at which the shrink ends. */
-  private budget: number;
   /** The highest cost of a whole wait so far. */
   private costOfWait = 0;
 
-  constructor(options: SessionOptions, variant: Variant, verdicts: Int32Array = new Int32Array()) {
+  constructor(options: SessionOptions, variant: Variant) {
+    // A shrink has no result until its run has been reproduced once.
+    super({ ...options, interrupted: () => options.interrupted() && this.root !== null });
     this.options = options;
-    this.verdicts = new Verdicts(verdicts);
     this.variant = variant;
     this.violation = options.violation;
-    this.budget = options.budget;
     this.shortWaits = new ShortWaits(options.shortWaits ?? []);
   }
 
-  /** True if the budget is spent, the shrink was interrupted, or the current pass must give way. */
-  get isOver(): boolean {
-    return this.work >= this.budget || this.isInVain || this.options.interrupted();
-  }
-
-  private get isInVain(): boolean {
-    const { inVain, work, replays } = this.patience;
-    return this.work - work > inVain && this.replays - replays >= LEAST_TRIES;
+  get length(): number {
+    return this.moves.length;
   }
 
   get mustSettle(): boolean {
     return this.options.mustSettle === true;
-  }
-
-  /** Runs a pass until it has done `inVain` work without a gain. Returns false if that ended it. */
-  withPatience(inVain: number, pass: () => void): boolean {
-    this.patience = { inVain, work: this.work, replays: this.replays };
-    pass();
-    const hasEnded = !this.isInVain;
-    this.patience.inVain = Infinity;
-    return hasEnded;
   }
 
   /**
@@ -135,7 +108,7 @@ export class Session {
     const { run, violation } = confirmed;
     this.violation = violation;
     if (run.moves === this.moves) return 'confirmed';
-    this.budget = this.work + Math.max(this.options.budget, LEAST_TRIES * this.costOfWait);
+    this.limit = this.work + Math.max(this.options.budget, LEAST_TRIES * this.costOfWait);
     this.variant = run.variant;
     this.root = run.root;
     this.replayBest(run.moves, 0);
@@ -172,7 +145,7 @@ export class Session {
     if (isLonger || this.check(world) === null) return false;
     this.variant = variant;
     this.root = root;
-    this.adopt(performed, 0);
+    this.adopt({ moves: performed, shared: 0 });
     return true;
   }
 
@@ -200,51 +173,26 @@ export class Session {
     return aside(() => this.options.makeWorld(variant));
   }
 
-  /** Tries candidates in their order until one becomes the best; returns its number, or -1. */
-  tryEach(count: number, probe: Probe): number {
-    for (let from = 0; from < count; from += WINDOW) {
-      const to = Math.min(count, from + WINDOW);
-      const slot = this.verdicts.reserve(to - from);
-      for (let index = from; index < to; index++) {
-        if (this.isOver) return -1;
-        const better = slot === null ? probe(index) : this.share(probe, index, to, slot - from);
-        if (better === null) continue;
-        this.adopt(better.moves, better.shared);
-        return index;
-      }
-    }
-    return -1;
+  /** Tries the candidates of the items in order. Returns whether one has become the best. */
+  *tryEach<Item>(items: Iterable<Item>, probe: (item: Item) => Better | null): Work<boolean> {
+    const found = yield* this.first(items, (item) => this.trying(() => probe(item)));
+    if (found !== null) this.adopt(found.result);
+    return found !== null;
   }
 
-  /** `probe(index)`, shared with other threads. A candidate's slot is its index plus `offset`. */
-  private share(probe: Probe, index: number, to: number, offset: number): Better | null {
-    const { verdicts, replays, work } = this;
-    for (;;) {
-      const cost = verdicts.failure(offset + index);
-      this.replays = replays + (cost?.replays ?? 0);
-      this.work = work + (cost?.work ?? 0);
-      if (cost !== null) return null;
-      const slot = verdicts.take(offset + index, offset + to);
-      const isDue = slot === offset + index;
-      try {
-        const better = probe(slot - offset);
-        const spent = { replays: this.replays - replays, work: this.work - work };
-        verdicts.publish(slot, better === null ? spent : null);
-        if (isDue) return better;
-      } catch (error) {
-        // A later candidate's error counts only if the shrink reaches that candidate.
-        if (isDue) throw error;
-        verdicts.publish(slot, null);
-      }
-    }
+  /** A probe as `Budget` takes it. */
+  *trying(probe: () => Better | null): Work<Better | null> {
+    const better = probe();
+    yield;
+    return better !== null && this.keepsFailure() ? better : null;
   }
 
   /**
    * Tries a run that shares its first `shared` moves with the best. It is accepted if it reaches
    * the violation in fewer events, or with `asLong` in no more events.
    */
-  tryMoves(moves: readonly Move[], shared: number, asLong = false): boolean {
-    return this.tryEach(1, () => this.probe(moves, shared, asLong)) === 0;
+  tryMoves(moves: readonly Move[], shared: number, asLong = false): Work<boolean> {
+    return this.tryEach([moves], () => this.probe(moves, shared, asLong));
   }
 
   /** Like `tryMoves`, without accepting the run. */
@@ -323,13 +271,13 @@ export class Session {
     return performed;
   }
 
-  private adopt(moves: readonly Move[], shared: number): void {
+  adopt({ moves, shared }: Better): void {
     const isGain = moves.length < this.moves.length;
     const world = this.replayBest(moves, shared);
     if (this.shortWaits.current === undefined) this.violation = this.check(world) ?? this.violation;
     else
       this.shortWaits.add({ moves: this.moves, variant: this.variant, root: this.root as World });
-    if (isGain) Object.assign(this.patience, { work: this.work, replays: this.replays });
+    if (isGain) this.patience.renew();
     this.options.accepted(this);
   }
 

@@ -1,13 +1,13 @@
 /** Shrinks a violating run to one in which every event is needed. */
-import { EventKind, programWorkOf } from '../../engine/index.ts';
+import { drain, EventKind, programWorkOf, type Work } from '../../engine/index.ts';
 import type { FaultAction, PendingEvent, Violation, World } from '../../engine/index.ts';
 import { followSteps, type Step } from '../../trace/index.ts';
 import { moveOf, stepOfMove, type Move } from './move.ts';
 import type { ShownBy } from './note.ts';
-import { brief, frugal, thorough, type Pass, type Plan } from './passes/index.ts';
+import { brief, frugal, thorough, type Plan } from './passes/index.ts';
 import { atOnce, resolved } from './passes/world.ts';
 import { Session } from './session.ts';
-import { Rota } from './rota.ts';
+import { Rota, type Verdicts } from '../loop/index.ts';
 import type { MakeWorld, Variant } from './variant.ts';
 import { whyNeeded, type Need } from './why.ts';
 
@@ -27,7 +27,7 @@ export interface ShrinkRequest {
   /** True: a violation during the steps does not count, only one that `settle` finds. */
   readonly mustSettle?: boolean;
   /**
-   * Shorter forms of `settle`, the shortest first. Each rerota whether the world seems to fail.
+   * Shorter forms of `settle`, the shortest first. Each returns whether the world seems to fail.
    * Candidates get one of these, and only the result gets `settle`.
    */
   readonly shortWaits?: readonly ((world: World) => boolean)[];
@@ -46,8 +46,6 @@ export interface ShrinkRequest {
   readonly onProgress?: (progress: Progress) => void;
   /** Polled before each candidate. True ends the shrink with the best run so far. */
   readonly interrupted?: () => boolean;
-  /** Zeroed shared memory, through which threads with the same request split the work. */
-  readonly verdicts?: Int32Array;
 }
 
 interface Progress {
@@ -98,9 +96,13 @@ export const BUDGET_BY_EVENTS = 50_000_000;
  * world. It is deterministic unless interrupted.
  */
 export function shrink(request: ShrinkRequest): Shrunk | null {
+  return drain(shrinkSteps(request));
+}
+
+/** `shrink` in slices. Threads with the same request split the work through `verdicts`. */
+export function* shrinkSteps(request: ShrinkRequest, verdicts?: Verdicts): Work<Shrunk | null> {
   const { makeWorld, variant, steps, violation, budget = BUDGET_BY_EVENTS } = request;
   const { settle = () => null, interrupted = () => false, onProgress } = request;
-  const rota = new Rota(request.inVain ?? Infinity);
   const accepted = ({ moves, replays }: Session) => {
     onProgress?.({ pass: rota.current, before: steps.length, now: moves.length, replays });
   };
@@ -110,14 +112,14 @@ export function shrink(request: ShrinkRequest): Shrunk | null {
   const options = { makeWorld, violation, settle, budget, mostPending, interrupted, accepted };
   const { allows, mustSettle, shownBy, shortWaits } = request;
   const session = new Session(
-    { ...options, allows, mustSettle, shownBy, shortWaits },
+    { ...options, allows, mustSettle, shownBy, shortWaits, verdicts },
     variant,
-    request.verdicts,
   );
+  const rota: Rota<Session> = new Rota(session, request.inVain);
   // `splice` releases the original moves, which would otherwise stay in memory throughout.
-  if (!begin(session, given.moves.splice(0))) return withLongerWait(request);
+  if (!(yield* begin(session, given.moves.splice(0))))
+    return yield* withLongerWait(request, verdicts);
   let needs: readonly Need[] | null = null;
-  const perform = (pass: Pass): boolean => rota.give(session, pass);
   const { passes, last: costly } = planOf(request);
   // Detours need many candidates. With `settle` or with programs, each costs a whole run.
   const isCheap = request.settle === undefined && !given.hasPrograms;
@@ -128,11 +130,12 @@ export function shrink(request: ShrinkRequest): Shrunk | null {
     .filter(({ name }) => name !== 'phases' || hasPhases);
   let isOver: boolean;
   do {
-    const isShorter = passes.map(perform).includes(true) || last.some(perform);
-    if (!isShorter) needs = whyNeeded(session);
+    const isShorter =
+      (yield* rota.perform(passes)) || (yield* rota.perform(last, 'the first gain'));
+    if (!isShorter) needs = yield* whyNeeded(session);
     isOver = session.isOver;
     const outcome = needs !== null || isOver ? session.confirm() : 'confirmed';
-    if (outcome === 'refuted') return withLongerWait(request);
+    if (outcome === 'refuted') return yield* withLongerWait(request, verdicts);
     if (outcome === 'undone') {
       needs = null;
       rota.forgetWhoGaveWay();
@@ -157,10 +160,9 @@ export function shrink(request: ShrinkRequest): Shrunk | null {
 }
 
 /** Begins again, after a short wait has misjudged the run as it was found. Null without one. */
-function withLongerWait(request: ShrinkRequest): Shrunk | null {
-  // The slots of other threads belong to the candidates of the first attempt.
-  const { shortWaits = [], verdicts: _, ...rest } = request;
-  return shortWaits.length === 0 ? null : shrink({ ...rest, shortWaits: shortWaits.slice(1) });
+function* withLongerWait(request: ShrinkRequest, verdicts?: Verdicts): Work<Shrunk | null> {
+  const [tried, ...shortWaits] = request.shortWaits ?? [];
+  return tried === undefined ? null : yield* shrinkSteps({ ...request, shortWaits }, verdicts);
 }
 
 function planOf({ isBrief, inVain }: ShrinkRequest): Plan {
@@ -169,11 +171,14 @@ function planOf({ isBrief, inVain }: ShrinkRequest): Plan {
 }
 
 /** Whether the run, or a part of it, leads to the violation. */
-function begin(session: Session, moves: readonly Move[]): boolean {
+function* begin(session: Session, moves: readonly Move[]): Work<boolean> {
   // Draws depend on time, so a fault may need its resolved form or its original time.
   const forms = [atOnce, (move: Move) => resolved(atOnce(move)), (move: Move) => move];
   for (const part of excerptsOf(moves)) {
-    if (forms.some((form) => session.begin(part.map(form), session.variant))) return true;
+    for (const form of forms) {
+      if (session.begin(part.map(form), session.variant)) return true;
+      yield;
+    }
   }
   return false;
 }
@@ -190,7 +195,7 @@ function* excerptsOf(moves: readonly Move[]): Generator<readonly Move[]> {
   yield moves;
 }
 
-/** Replays the steps in the original world, and rerota those that happen as moves. */
+/** Replays the steps in the original world, and returns those that happen as moves. */
 function follow({ makeWorld, variant, steps }: ShrinkRequest) {
   let mostPending = 0;
   const moves: Move[] = [];

@@ -1,5 +1,5 @@
 /** Records what happens without each step of a shrunk run, which proves that it is minimal. */
-import { rebuildWorkOf, takeSteps, type Violation } from '../../engine/index.ts';
+import { rebuildWorkOf, takeSteps, type Violation, type Work } from '../../engine/index.ts';
 import { findMove, isExactly, moveOf, type Move } from './move.ts';
 import type { Session } from './session.ts';
 
@@ -17,13 +17,13 @@ export interface Need {
  * Runs the best without each of its steps. Null if a step turns out to be unnecessary, which
  * shortens the best, or if the session is over.
  */
-export function whyNeeded(session: Session): readonly Need[] | null {
+export function* whyNeeded(session: Session): Work<readonly Need[] | null> {
   const needs: Need[] = [];
   for (let i = session.moves.length - 1; i >= 0; i--) {
     if (session.isOver) return null;
     const need = without(session, i);
-    const isNeeded = need !== null && !session.tryMoves(oldestAfter(session.moves, i), i);
-    if (need === null) session.tryMoves(session.moves.toSpliced(i, 1), i);
+    const isNeeded = need !== null && !(yield* session.tryMoves(oldestAfter(session.moves, i), i));
+    if (need === null) yield* session.tryMoves(session.moves.toSpliced(i, 1), i);
     if (!isNeeded) return null;
     needs.unshift(need);
   }

@@ -1,5 +1,5 @@
 /** Numbered parts of a task on several threads, with the results that one thread would give. */
 export { inOrder, type Jobs } from './in-order.ts';
 export { defaultJobs, MOST_JOBS, threadTimeMs } from './machine.ts';
-export { firstResult, Pool } from './pool.ts';
+export { Pool } from './pool.ts';
 export type { Perform, Task } from './task.ts';

@@ -68,33 +68,6 @@ export class Pool<Input, Result> {
   }
 }
 
-/**
- * Gives one part to each of `count` workers and returns the first result. This thread stays free.
- * Null if all fail or `signal` aborts.
- */
-export async function firstResult<Input, Result>(
-  task: Task<Input, Result>,
-  input: Input,
-  count: number,
-  signal?: AbortSignal,
-): Promise<{ readonly result: Result } | null> {
-  let pool: Pool<Input, Result> | undefined;
-  let failures = 0;
-  try {
-    return await new Promise((resolve) => {
-      const onReply = (reply: Reply<Result>) => {
-        if ('result' in reply) resolve(reply);
-        else if (++failures === count) resolve(null);
-      };
-      signal?.addEventListener('abort', () => resolve(null));
-      pool = new Pool(task, input, count, { onReply });
-      while (pool.left > 0) pool.start(pool.take());
-    });
-  } finally {
-    await pool?.close();
-  }
-}
-
 function sharedNumber(value: number): Int32Array {
   return new Int32Array(new SharedArrayBuffer(4)).fill(value);
 }

@@ -1,7 +1,7 @@
 /** Finds the guilty event of a run: the last one at which the fix can still cure it. */
 import { contentHash, EventKind, takeSteps, timed, World } from '../../../sim/engine/index.ts';
 import type { Observer, Payload, Violation } from '../../../sim/engine/index.ts';
-import type { Recording } from '../../../sim/pipeline/index.ts';
+import type { Recording } from '../../../sim/play/play.ts';
 import { settlerOf } from '../../../sim/load/run/subject.ts';
 import { programOn } from '../../../sim/programs/cluster/index.ts';
 import { catalogue } from '../../../sim/load/registry/index.ts';

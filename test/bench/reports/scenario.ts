@@ -1,15 +1,11 @@
 /** A pair whose test is a scenario, searched as `schism search` or `schism maelstrom test` does. */
 import { plainStyle } from '../../../sim/support/io/index.ts';
-import {
-  failureIn,
-  find,
-  pastWarnings,
-  recordWholeRun,
-  save,
-} from '../../../sim/pipeline/index.ts';
-import { minimize, type ShrunkFailure } from '../../../sim/shrink/minimize.ts';
+import { failureIn, find, pastWarnings, save } from '../../../sim/pipeline/index.ts';
+import { recordWholeRun, type Recording } from '../../../sim/play/play.ts';
+import { minimize } from '../../../sim/shrink/minimize.ts';
+import type { ShrunkFailure } from '../../../sim/shrink/stages.ts';
 import type { Failure } from '../../../sim/play/run.ts';
-import type { Recording, SearchTotals } from '../../../sim/pipeline/index.ts';
+import type { SearchTotals } from '../../../sim/pipeline/index.ts';
 import { catalogue, catalogueFor } from '../../../sim/load/registry/index.ts';
 import { causeText, shrinkText } from '../../../sim/report/index.ts';
 import { openScenario, subjectOf, type Subject } from '../../../sim/load/run/index.ts';

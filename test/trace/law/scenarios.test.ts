@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { assert, expect, test } from 'vitest';
 import { faultKinds } from '../../../sim/faults/index.ts';
 import { subject, type Subject } from '../../../sim/load/run/index.ts';
-import { recordWholeRun } from '../../../sim/pipeline/index.ts';
+import { recordWholeRun } from '../../../sim/play/play.ts';
 import { answer } from '../../../sim/report/viewer/fork/fork.ts';
 import { probe } from '../../../sim/report/viewer/fork/probe.ts';
 import { VERBS } from '../../../sim/scenario/schema/script-grammar.ts';

@@ -8,12 +8,15 @@ import {
   finish,
   mix,
   nodeName,
+  shrinkWorkOf,
   streamOf,
   takeSteps,
-  shrinkWorkOf,
   valueOf,
+  type FaultAction,
+  type PendingEvent,
+  type Work,
+  type World,
 } from '../../../engine/index.ts';
-import type { FaultAction, PendingEvent, World } from '../../../engine/index.ts';
 import { findMove, moveOf, type Move } from '../move.ts';
 import type { Session } from '../session.ts';
 
@@ -25,7 +28,7 @@ type Draw = (bound: number) => number;
 type Decision = readonly Move[];
 
 /** Ends after `mostFailures` failed attempts in a row. Each is shorter than the run. */
-export function rebuildFromDecisions(session: Session, mostFailures: number): void {
+export function* rebuildFromDecisions(session: Session, mostFailures: number): Work<void> {
   if (!session.moves.some((move) => streamOf(move) !== null)) return;
   for (let failed = 0, number = 0; failed < mostFailures && !session.isOver; number++) {
     const seed = finish(mix(number, session.moves.length));
@@ -33,7 +36,7 @@ export function rebuildFromDecisions(session: Session, mostFailures: number): vo
     const draw: Draw = (bound) => valueOf(mix(seed, count++), bound);
     const decisions =
       number % 2 === 0 ? fewerOf(session.moves, draw) : randomDecisions(session, draw);
-    failed = tryDecisions(session, decisions, silences(session, draw)) ? 0 : failed + 1;
+    failed = (yield* tryDecisions(session, decisions, silences(session, draw))) ? 0 : failed + 1;
   }
 }
 
@@ -87,11 +90,11 @@ function silences({ variant }: Session, draw: Draw): ReadonlySet<string> {
 }
 
 /** Accepts the attempt if it reaches the violation in fewer events. */
-function tryDecisions(
+function* tryDecisions(
   session: Session,
   decisions: readonly Move[],
   silent: ReadonlySet<string>,
-): boolean {
+): Work<boolean> {
   const { world } = session.resume(0);
   const before = shrinkWorkOf(world);
   const performed: Move[] = [];
@@ -111,7 +114,8 @@ function tryDecisions(
   });
   session.work += shrinkWorkOf(world) - before;
   session.replays++;
-  return world.violation !== null && session.tryMoves(performed, 0);
+  yield;
+  return world.violation !== null && (yield* session.tryMoves(performed, 0));
 }
 
 function nextArrival(world: World, silent: ReadonlySet<string>): PendingEvent | null {

@@ -2,7 +2,7 @@
  * Replaces part of a run with one timer. A run may reach through an election what a heartbeat would
  * have done, and removing events cannot add the missing heartbeat.
  */
-import { EventKind, mayHappen, type World } from '../../../engine/index.ts';
+import { EventKind, mayHappen, type Work, type World } from '../../../engine/index.ts';
 import { moveOf, type Move } from '../move.ts';
 import type { Better, Session } from '../session.ts';
 
@@ -12,18 +12,18 @@ const LONGEST = 64;
 /** The remaining events must be possible without the timer, except for this many. */
 const BROUGHT = 1;
 
-export function replaceDetours(session: Session): void {
+export function* replaceDetours(session: Session): Work<void> {
   let start = 0;
   while (start < session.moves.length && !session.isOver) {
     if (session.moves.length > LONGEST) return;
-    if (!replaceFrom(session, start)) start++;
+    if (!(yield* replaceFrom(session, start))) start++;
   }
 }
 
 /** The longest part first. */
-function replaceFrom(session: Session, start: number): boolean {
-  const last = session.moves.length - 1;
-  return session.tryEach(last - start - 1, (i) => replacePart(session, start, last - i)) >= 0;
+function replaceFrom(session: Session, start: number): Work<boolean> {
+  const ends = [...session.moves.keys()].slice(start + 2).toReversed();
+  return session.tryEach(ends, (end) => replacePart(session, start, end));
 }
 
 /** Tries the run without [start, end), and with one extra timer at some later point. */

@@ -1,4 +1,5 @@
 /** Removes single events, and pairs of events. */
+import type { Work } from '../../../engine/index.ts';
 import type { Move } from '../move.ts';
 import type { Session } from '../session.ts';
 import type { Unit } from './units.ts';
@@ -14,10 +15,10 @@ const LONGEST = 64;
  * Removes any two events that can only be removed together. In measurements, sets of three and four
  * took three times as many replays and removed nothing more.
  */
-export function removePairs(session: Session): void {
+export function* removePairs(session: Session): Work<void> {
   for (let i = 0; i < session.moves.length && session.moves.length <= LONGEST; i++) {
-    const pair = (distance: number) => session.probeWithout([i, i + 1 + distance]);
+    const later = () => [...session.moves.keys()].slice(i + 1);
     // After a removal, the events now at these positions have not been tried.
-    while (session.tryEach(session.moves.length - i - 1, pair) >= 0);
+    while (yield* session.tryEach(later(), (other) => session.probeWithout([i, other])));
   }
 }

@@ -2,7 +2,7 @@
  * Removes the events that lead to no change of what a node shows. Heartbeats and their replies are
  * most of a timed run, and one candidate without all of them saves hundreds of smaller ones.
  */
-import { EventKind, streamOf, type FaultAction } from '../../../engine/index.ts';
+import { EventKind, streamOf, type FaultAction, type Work } from '../../../engine/index.ts';
 import { rowOf } from '../../../faults/index.ts';
 import type { Move } from '../move.ts';
 import type { Session } from '../session.ts';
@@ -11,15 +11,14 @@ import { removeUnits, union, type Unit } from './units.ts';
 /** A shorter run is left to the other passes, which often get further with all of it. */
 const SHORTEST = 100;
 
-export function removeIdle(session: Session): void {
+export function* removeIdle(session: Session): Work<void> {
   if (session.moves.length < SHORTEST) return;
   // These go first, because without the heartbeats they may be all that makes time pass.
-  const delays = () => session.moves.flatMap((move, i) => (onlyDelays(move) ? [i] : []));
-  session.tryEach(1, () => session.probeWithout(delays()));
-  const all = () => session.probeWithout(union(idleExchanges(session.moves)));
-  if (session.tryEach(1, all) === 0) return;
-  removeUnits(session, idleKinds);
-  removeUnits(session, idleStretches);
+  const without = (unit: Unit) => session.tryEach([unit], () => session.probeWithout(unit));
+  yield* without(session.moves.flatMap((move, i) => (onlyDelays(move) ? [i] : [])));
+  if (yield* without(union(idleExchanges(session.moves)))) return;
+  yield* removeUnits(session, idleKinds);
+  yield* removeUnits(session, idleStretches);
 }
 
 /** In any order, a node can be late and a message can stay away without a fault. */

@@ -1,4 +1,5 @@
 /** The passes in the order in which they run. Those that remove the most come first. */
+import type { Pass } from '../../loop/index.ts';
 import type { Session } from '../session.ts';
 import { eachExchange, eachValue } from './carried.ts';
 import { fewerNodes } from './cluster.ts';
@@ -19,24 +20,18 @@ import { simplifyValues } from './values.ts';
 import { removeViews } from './views.ts';
 import { simplifyWorld } from './world.ts';
 
-export interface Pass {
-  /** Its name in progress output and reports. */
-  readonly name: string;
-  readonly run: (session: Session) => void;
-  /** No shrink ends before it has tried all candidates of this pass, so it never gives way. */
-  readonly isEssential?: boolean;
-}
+type StepPass = Pass<Session>;
 
 /** Passes that repeat until they remove nothing, and then those that cost too much for that. */
 export interface Plan {
-  readonly passes: readonly Pass[];
-  readonly last: readonly Pass[];
+  readonly passes: readonly StepPass[];
+  readonly last: readonly StepPass[];
 }
 
-const beginning: Pass = { name: 'beginning', run: keepBeginning };
-const world: Pass = { name: 'world', run: simplifyWorld };
-const views: Pass = { name: 'views', run: removeViews };
-const decisions = (attempts: number): Pass => ({
+const beginning: StepPass = { name: 'beginning', run: keepBeginning };
+const world: StepPass = { name: 'world', run: simplifyWorld };
+const views: StepPass = { name: 'views', run: removeViews };
+const decisions = (attempts: number): StepPass => ({
   name: 'decisions',
   run: (session) => rebuildFromDecisions(session, attempts),
 });
@@ -44,12 +39,12 @@ const decisions = (attempts: number): Pass => ({
 /** A long run loses whole rounds before single events. A short one has none to spare. */
 const SHORT = 30;
 const LONG = 100;
-const rounds = (longest: number): Pass => ({
+const rounds = (longest: number): StepPass => ({
   name: 'rounds',
   run: (session) => removeRounds(session, longest),
 });
 
-const larger: readonly Pass[] = [
+const larger: readonly StepPass[] = [
   units('faults', eachFault),
   units('clients', eachClient),
   units('operations', eachOperation),
@@ -58,14 +53,14 @@ const larger: readonly Pass[] = [
   units('pairs of faults', faultPairs),
 ];
 
-const smaller: readonly Pass[] = [
+const smaller: readonly StepPass[] = [
   { ...units('events', eachEvent), isEssential: true },
   { name: 'cluster', run: fewerNodes },
   { name: 'lies', run: smallerLies },
   { name: 'values', run: simplifyValues },
 ];
 
-const pairs: Pass = { name: 'pairs of events', run: removePairs };
+const pairs: StepPass = { name: 'pairs of events', run: removePairs };
 const carried = units('carried values', eachValue);
 
 export const thorough: Plan = {
@@ -99,6 +94,6 @@ export const brief: Plan = {
   last: [units('exchanges', eachExchange), carried, rounds(SHORT), decisions(40)],
 };
 
-function units(name: string, split: Splitter): Pass {
+function units(name: string, split: Splitter): StepPass {
   return { name, run: (session) => removeUnits(session, split) };
 }

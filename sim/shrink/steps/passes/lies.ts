@@ -1,14 +1,14 @@
 /** Simplifies lies: one field instead of a whole message, and off by one instead of by more. */
-import { EventKind, type FaultAction } from '../../../engine/index.ts';
+import { EventKind, type FaultAction, type Work } from '../../../engine/index.ts';
 import { leavesOf, valueAt } from '../../../faults/index.ts';
 import type { Move } from '../move.ts';
 import type { Session } from '../session.ts';
-import { tryFault } from './values.ts';
+import { tryFaults } from './values.ts';
 
 /** Simplifies each lie for as long as the violation remains. No event is removed. */
-export function smallerLies(session: Session): void {
+export function* smallerLies(session: Session): Work<void> {
   for (let i = 0; i < session.moves.length; i++) {
-    while (smaller(session.moves[i]).some((next) => tryFault(session, i, next))) continue;
+    while (yield* tryFaults(session, i, smaller(session.moves[i]))) continue;
   }
 }
 

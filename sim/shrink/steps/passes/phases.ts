@@ -11,9 +11,15 @@ import {
   mayHappen,
   mix,
   nodeName,
+  overdueBefore,
+  shrinkWorkOf,
+  takeSteps,
+  valueOf,
+  type FaultAction,
+  type PendingEvent,
+  type Work,
+  type World,
 } from '../../../engine/index.ts';
-import { overdueBefore, takeSteps, valueOf, shrinkWorkOf } from '../../../engine/index.ts';
-import type { FaultAction, PendingEvent, World } from '../../../engine/index.ts';
 import { familyOf } from '../../../faults/index.ts';
 import { moveOf, type Move } from '../move.ts';
 import type { Session } from '../session.ts';
@@ -38,7 +44,7 @@ interface Parts {
   readonly hasRestart: boolean;
 }
 
-export function rebuildFromPhases(session: Session): void {
+export function* rebuildFromPhases(session: Session): Work<void> {
   const { moves, variant } = session;
   const faults = moves.filter(({ kind }) => kind === EventKind.fault);
   // Phases have no lies.
@@ -52,16 +58,17 @@ export function rebuildFromPhases(session: Session): void {
   };
   if (parts.arrivals === 0) return;
   // The draws of clients depend on time, so the run itself may not survive a simpler world.
-  if (rebuildIn({ ...variant, instantDisk: true, weather: 'calm' }, session, parts)) return;
-  if (!variant.instantDisk || variant.weather !== 'calm') rebuildIn(variant, session, parts);
+  if (yield* rebuildIn({ ...variant, instantDisk: true, weather: 'calm' }, session, parts)) return;
+  if (!variant.instantDisk || variant.weather !== 'calm') yield* rebuildIn(variant, session, parts);
 }
 
 /** Returns whether it has found a shorter run. */
-function rebuildIn(variant: Variant, session: Session, parts: Parts): boolean {
+function* rebuildIn(variant: Variant, session: Session, parts: Parts): Work<boolean> {
   const start = session.startOf(variant);
   if (start === null) return false;
   const { length } = session.moves;
   for (let attempt = 0; attempt * length < EVENTS && !session.isOver; attempt++) {
+    yield;
     const seed = finish(mix(attempt, length));
     // Describing events costs more than performing them, so only a run that fails is described.
     if (aside(() => session.check(play(session, start, parts, seed))) === null) continue;

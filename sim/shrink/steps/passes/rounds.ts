@@ -1,5 +1,5 @@
 /** Removes whole terms and slots, and lets the rest of the run go on with lower numbers. */
-import { EventKind } from '../../../engine/index.ts';
+import { EventKind, type Work } from '../../../engine/index.ts';
 import { isSent } from '../causes.ts';
 import type { Move } from '../move.ts';
 import type { Session } from '../session.ts';
@@ -8,9 +8,9 @@ import { eachTerm } from './terms.ts';
 import { removeUnits, type Unit } from './units.ts';
 
 /** Does nothing to a run of at most `longest` events. */
-export function removeRounds(session: Session, longest: number): void {
+export function* removeRounds(session: Session, longest: number): Work<void> {
   for (const split of [eachTerm, eachOperation, eachOrigin]) {
-    removeUnits(session, (moves) => (moves.length > longest ? split(moves) : []), 'cause');
+    yield* removeUnits(session, (moves) => (moves.length > longest ? split(moves) : []), 'cause');
   }
 }
 
@@ -18,14 +18,14 @@ export function removeRounds(session: Session, longest: number): void {
 const MOST_ORIGINS = 40;
 
 /** Tries every stretch: with a snapshot after every third slot, only three slots can go at once. */
-export function removeStretches(session: Session, longest: number): void {
+export function* removeStretches(session: Session, longest: number): Work<void> {
   for (let start = 0; session.moves.length > longest && !session.isOver;) {
     const origins = eachOrigin(session.moves).flat();
     if (start >= origins.length || origins.length > MOST_ORIGINS) return;
     const rest = origins.slice(start);
     const without = (kept: number) =>
       session.probeWithout(rest.slice(0, rest.length - kept), 'cause');
-    if (session.tryEach(rest.length, without) < 0) start++;
+    if (!(yield* session.tryEach(rest.keys(), without))) start++;
   }
 }
 

@@ -1,7 +1,8 @@
 /** Delta debugging over units of a run: sets of its positions. */
-import { rangesToRemove } from '../delta.ts';
+import type { Work } from '../../../engine/index.ts';
+import { removeRanges } from '../../loop/index.ts';
 import type { Move } from '../move.ts';
-import type { Session } from '../session.ts';
+import type { Better, Session } from '../session.ts';
 import { simplifyWorld } from './world.ts';
 
 /** Positions that belong together, ascending. */
@@ -11,7 +12,7 @@ export type Unit = readonly number[];
 export type Splitter = (moves: readonly Move[], nodes: number) => readonly Unit[];
 
 /** After each large reduction it tries a simpler world, in which more can be removed. */
-export function removeUnits(session: Session, split: Splitter, by?: 'cause'): void {
+export function* removeUnits(session: Session, split: Splitter, by?: 'cause'): Work<void> {
   let units = splitNow(session, split);
   let length = session.moves.length;
   function betweenRounds(): void {
@@ -20,16 +21,16 @@ export function removeUnits(session: Session, split: Splitter, by?: 'cause'): vo
     simplifyWorld(session);
     units = splitNow(session, split);
   }
-  const list = { length: () => units.length, isOver: () => session.isOver, betweenRounds };
-  for (const range of rangesToRemove(list)) {
-    // Threads share the remaining candidates of the round.
-    const endOf = (index: number) => Math.max(0, range.end - index * range.size);
-    const gone = session.tryEach(Math.ceil(range.end / range.size), (index) =>
-      session.probeWithout(union(units.slice(endOf(index + 1), endOf(index))), by),
-    );
-    range.end = gone < 0 ? 0 : endOf(gone);
-    if (gone >= 0) units = splitNow(session, split);
-  }
+  yield* removeRanges(session, {
+    length: () => units.length,
+    probe: (range) => session.trying(() => session.probeWithout(union(units.slice(...range)), by)),
+    adopt(better: Better) {
+      session.adopt(better);
+      units = splitNow(session, split);
+    },
+    isOver: () => session.isOver,
+    betweenRounds,
+  });
 }
 
 const MUCH = 0.75;

@@ -1,5 +1,5 @@
 /** Simplifies the remaining events: faults with fewer nodes and smaller numbers, older messages. */
-import { EventKind, type FaultAction } from '../../../engine/index.ts';
+import { EventKind, type FaultAction, type Work } from '../../../engine/index.ts';
 import type { Move } from '../move.ts';
 import type { Session } from '../session.ts';
 
@@ -8,33 +8,34 @@ type Value = FaultAction[string];
 /** The optional fields of a fault. */
 const OPTIONAL: readonly string[] = ['forUs', 'limit', 'between'];
 
-export function simplifyValues(session: Session): void {
+export function* simplifyValues(session: Session): Work<void> {
   for (let i = 0; i < session.moves.length; i++) {
-    preferOldest(session, i);
+    yield* preferOldest(session, i);
     const move = session.moves[i];
     if (move?.kind !== EventKind.fault) continue;
     while (session.moves[i]?.kind === EventKind.fault) {
       const action = session.moves[i]?.payload as FaultAction;
-      if (!simpler(action).some((next) => tryFault(session, i, next))) break;
+      if (!(yield* tryFaults(session, i, simpler(action)))) break;
     }
   }
 }
 
 /** Prefers the oldest of several equal messages, because its name alone identifies it. */
-function preferOldest(session: Session, at: number): void {
+function* preferOldest(session: Session, at: number): Work<void> {
   const { moves } = session;
   const move = moves[at] as Move;
-  if (move.nth > 0) session.tryMoves(moves.with(at, { ...move, nth: 0 }), at, true);
+  if (move.nth > 0) yield* session.tryMoves(moves.with(at, { ...move, nth: 0 }), at, true);
 }
 
-/** Tries the run with one fault replaced. It need not get shorter. */
-export function tryFault(session: Session, at: number, action: FaultAction): boolean {
+/** Tries the run with each action in place of one fault. It need not get shorter. */
+export function tryFaults(session: Session, at: number, actions: FaultAction[]): Work<boolean> {
   const { moves } = session;
   const move = moves[at] as Move;
-  if (JSON.stringify(action) === JSON.stringify(move.payload)) return false;
+  const others = actions.filter((one) => JSON.stringify(one) !== JSON.stringify(move.payload));
   // Without `content` it matches no pending fault, so it is created.
-  const replaced: Move = { ...move, payload: action, content: null };
-  return session.tryMoves(moves.with(at, replaced), at, true);
+  return session.tryEach(others, (payload) =>
+    session.probe(moves.with(at, { ...move, payload, content: null }), at, true),
+  );
 }
 
 /** Versions of the fault with one part removed or one number reduced. */

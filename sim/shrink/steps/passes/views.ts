@@ -2,13 +2,16 @@
  * Removes whole views of a class whose leaders rotate. Each later view then has another
  * leader, so the nodes exchange their names, and the lies get the numbers of their new views.
  */
-import { aside, EventKind, takeSteps } from '../../../engine/index.ts';
-import type {
-  FaultAction,
-  Payload,
-  PendingEvent,
-  WithClassDetails,
-  World,
+import {
+  aside,
+  EventKind,
+  takeSteps,
+  type FaultAction,
+  type Payload,
+  type PendingEvent,
+  type WithClassDetails,
+  type Work,
+  type World,
 } from '../../../engine/index.ts';
 import { byCause, type Find } from '../causes.ts';
 import type { Move } from '../move.ts';
@@ -43,15 +46,13 @@ interface Stretch {
 /** The number of stretches is quadratic, so only the first views can go in greater numbers. */
 const LONGEST_STRETCH = 8;
 
-export function removeViews(session: Session): void {
+export function* removeViews(session: Session): Work<void> {
   if (!session.runsClassWithViews) return;
   for (let hasGained = true; hasGained && !session.isOver;) {
     const views = aside(() => viewsOf(session));
     if (views === null) return;
-    const stretches = stretchesOf(views, session.moves);
-    const probe = (index: number) =>
-      aside(() => without(session, views, stretches[index] as Stretch));
-    hasGained = session.tryEach(stretches.length, probe) >= 0;
+    const probe = (stretch: Stretch) => aside(() => without(session, views, stretch));
+    hasGained = yield* session.tryEach(stretchesOf(views, session.moves), probe);
   }
 }
 

@@ -5,8 +5,8 @@ import {
   type Fault,
   type FaultModel,
   type TimedFault,
-} from '../faults/index.ts';
-import { fewer } from './steps/index.ts';
+} from '../../faults/index.ts';
+import { fewer } from '../loop/index.ts';
 
 /** An event other than a fault. */
 export interface Moment {

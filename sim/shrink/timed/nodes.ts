@@ -1,13 +1,13 @@
 /** Tries a failure on fewer nodes, if its scenario allows that. */
-import type { TimedFault } from '../faults/index.ts';
-import { draftOf, openAsWritten } from '../load/run/index.ts';
-import { smallerClusters } from '../scenario/index.ts';
-import { catalogue } from '../load/registry/index.ts';
-import { StepNotes } from '../search/index.ts';
-import { drive } from '../support/io/index.ts';
-import { needsTime, play, type Failure } from '../play/index.ts';
+import { stepsAside, type World } from '../../engine/index.ts';
+import { needsTime, playNoting, type Failure } from '../../play/index.ts';
+import type { TimedFault } from '../../faults/index.ts';
+import { draftOf, openAsWritten } from '../../load/run/index.ts';
+import { smallerClusters } from '../../scenario/index.ts';
+import { catalogue } from '../../load/registry/index.ts';
+import { drive } from '../../support/io/index.ts';
 import { until } from './cut.ts';
-import { isSameFailure, SLACK_US } from './replay.ts';
+import { isSameFailure, SLACK_US } from './replayer.ts';
 
 /** Each try loads the nodes again. */
 const MOST_TRIES = 3;
@@ -46,11 +46,9 @@ async function failing(
   isOver: () => boolean,
   afterEvents = Infinity,
 ): Promise<Failure | null> {
-  const notes = new StepNotes();
-  const watch = Object.assign(notes, { begin: notes.follow.bind(notes) });
-  const played = await drive(play(failure, { afterEvents }, isOver, watch));
-  const violation = played?.world.violation ?? null;
-  return violation && { ...failure, violation, steps: notes.steps, atEnd: notes.isOver };
+  const stopsAt = ({ counters }: World): boolean => counters.events > afterEvents;
+  const played = await drive(stepsAside(playNoting(failure, { interrupted: isOver, stopsAt })));
+  return played?.failure ?? null;
 }
 
 /** The fault for the remaining nodes. There is none if it, or one of its sides, hits no node. */

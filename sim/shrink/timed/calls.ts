@@ -1,11 +1,10 @@
 /** Removes whole clients, and the calls of a client function that a failure does not need. */
-import type { World } from '../engine/index.ts';
-import { changed, withFields, type Subject } from '../load/run/index.ts';
-import { nodeKindOf, prepare, setting, type ClientCall } from '../scenario/index.ts';
-import { formatDuration } from '../support/values/index.ts';
-import type { Failure, Work } from '../play/index.ts';
-import type { Candidate } from './lookahead.ts';
-import { mapLazily, type Replayer } from './replay.ts';
+import type { Work, World } from '../../engine/index.ts';
+import { changed, withFields, type Subject } from '../../load/run/index.ts';
+import { nodeKindOf, prepare, setting, type ClientCall } from '../../scenario/index.ts';
+import { formatDuration } from '../../support/values/index.ts';
+import type { Failure } from '../../play/index.ts';
+import type { Replayer } from './replayer.ts';
 
 /** Clients begin a round of calls at this interval. */
 const SLOT_US = 500_000;
@@ -31,42 +30,31 @@ export function* shrinkCalls(failure: Failure, replayer: Replayer): Work<Failure
     const prepareFewer = () => prepare({ ...scenario, calls }, { seed, catalogue });
     return withFields(subject, { prepare: prepareFewer });
   };
-  const editsFor = (some: readonly ClientCall[]) =>
-    setting({ calls: byHost(some, ({ at, draws }) => ({ at: formatDuration(at), draws })) });
-  const candidateOf = (some: readonly ClientCall[]): Candidate => ({
-    ...failure,
-    subject: only(some),
-    unwritten: () => editsFor(some),
-  });
   const checksTheEnd = failure.atEnd;
 
-  function* fails(some: ClientCall[], later: Iterable<ClientCall[]> = []): Work<boolean> {
-    const how = { like: violation.message, next: mapLazily(later, candidateOf) };
-    if ((yield* replayer.fails(candidateOf(some), how)) === null) return false;
+  function* fails(some: ClientCall[]): Work<true | null> {
+    const candidate = { ...failure, subject: only(some) };
+    if ((yield* replayer.fails(candidate, { like: violation.message })) === null) return null;
     if (!checksTheEnd) return true;
     // A check at the end may count on the removed calls. Then it fails the correct program too,
     // and also fails if the remaining calls meet neither each other nor a fault.
     const apart = only(some.map((call, i) => ({ ...call, at: i * SLOT_US })));
     const durationUs = Math.max(timeline?.durationUs ?? 0, some.length * SLOT_US);
     const calm = { ...failure, subject: apart, timeline: { faults: [], durationUs } };
-    return yield* replayer.passes(calm);
+    return (yield* replayer.passes(calm)) || null;
   }
 
-  let start = all;
-  const likely = [...likelyCalls(all, checksTheEnd)];
-  for (const [i, some] of likely.entries()) {
-    if (!(yield* fails(some, likely.slice(i + 1)))) continue;
-    start = some;
-    break;
-  }
+  const likely = yield* replayer.first(likelyCalls(all, checksTheEnd), fails, () =>
+    replayer.mustStop(),
+  );
+  const start = likely?.item ?? all;
   const of = (some: readonly string[]) => start.filter(({ host }) => some.includes(host));
   const active = hosts.filter((host) => of([host]).length > 0);
-  const needed = yield* replayer.fewest(active, (some, later) =>
-    fails(of(some), mapLazily(later, of)),
-  );
+  const needed = yield* replayer.fewest(active, (some) => fails(of(some)));
   const kept = yield* replayer.fewest(of(needed), fails);
   if (kept.length === all.length) return failure;
-  return { ...failure, subject: changed(subject, editsFor(kept)) };
+  const calls = byHost(kept, ({ at, draws }) => ({ at: formatDuration(at), draws }));
+  return { ...failure, subject: changed(subject, setting({ calls })) };
 }
 
 /**

@@ -1,7 +1,7 @@
 /** Reduces the sites at which threads are interrupted. */
-import { ALL_THREADS, EVERY_VISIT, type MachinePlan } from '../scenario/index.ts';
-import type { Work } from '../play/index.ts';
-import type { Replayer } from './replay.ts';
+import { ALL_THREADS, EVERY_VISIT, type MachinePlan } from '../../scenario/index.ts';
+import type { Work } from '../../engine/index.ts';
+import type { Replayer } from './replayer.ts';
 
 /** How many sites are tried alone at a time, and the share of the budget that this may take. */
 const [TRIED_ALONE, SHARE] = [12, 0.5];

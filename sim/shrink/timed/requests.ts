@@ -1,9 +1,9 @@
 /** Removes the requests that a failure does not need. */
-import { changed, withFields } from '../load/run/index.ts';
-import { nodeKindOf, prepare } from '../scenario/index.ts';
-import { needsTime, type Failure, type Work } from '../play/index.ts';
-import type { Candidate } from './lookahead.ts';
-import { mapLazily, type Replayer } from './replay.ts';
+import { changed, withFields } from '../../load/run/index.ts';
+import { nodeKindOf, prepare } from '../../scenario/index.ts';
+import { needsTime, type Failure } from '../../play/index.ts';
+import type { Work } from '../../engine/index.ts';
+import type { Replayer } from './replayer.ts';
 
 /** The rest of the budget is left for the faults. */
 const SHARE = 0.5;
@@ -34,13 +34,11 @@ export function* shrinkRequests(failure: Failure, replayer: Replayer): Work<Fail
   const only = requests.only.bind(requests);
   // Without the request that hit the bug, a final read may hit it, at the end of a long run.
   const latestUs = needsTime(failure) || failure.atEnd ? Infinity : violation.at + LATER_US;
-  function candidateOf(some: typeof all): Candidate {
+  function* fails(some: typeof all): Work<boolean> {
+    // Checking a long text for each candidate would be slow.
     const prepareFewer = () => prepare(only(scenario, some).scenario, { seed, catalogue });
-    const unwritten = () => [only(scenario, some).edit];
-    return { ...failure, subject: withFields(subject, { prepare: prepareFewer }), unwritten };
-  }
-  function* fails(some: typeof all, later: Iterable<typeof all> = []): Work<boolean> {
-    const world = yield* replayer.fails(candidateOf(some), { next: mapLazily(later, candidateOf) });
+    const fewer = withFields(subject, { prepare: prepareFewer });
+    const world = yield* replayer.fails({ ...failure, subject: fewer });
     // A history is checked in batches, so a run may end long after its violation.
     return world?.violation ? world.violation.at <= latestUs : false;
   }

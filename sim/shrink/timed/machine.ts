@@ -1,22 +1,22 @@
 /** Removes the harsh machine behaviours that a failure does not need, and lists the rest. */
-import { EventKind, eventStem, type Observer, type World } from '../engine/index.ts';
-import type { TimedFault } from '../faults/index.ts';
-import { rareIn } from '../report/index.ts';
-import { changed, draftOf, withFields, type Subject } from '../load/run/index.ts';
+import { EventKind, eventStem, type Observer, type Work, type World } from '../../engine/index.ts';
+import type { TimedFault } from '../../faults/index.ts';
+import { rareIn } from '../../report/index.ts';
+import { changed, draftOf, withFields, type Subject } from '../../load/run/index.ts';
 import {
   behaviourNames,
   fixedSettings,
   machineBehaviours,
   nodeKindOf,
   setting,
-} from '../scenario/index.ts';
-import { restartBehaviours } from '../scenario/index.ts';
-import type { MachineBehaviour, MachineName, MachinePlan } from '../scenario/index.ts';
-import { shownLabel, type Trace, type TraceEvent } from '../trace/index.ts';
-import type { Failure, Work } from '../play/index.ts';
-import { Patience } from './patience.ts';
+} from '../../scenario/index.ts';
+import { restartBehaviours } from '../../scenario/index.ts';
+import type { MachineBehaviour, MachineName, MachinePlan } from '../../scenario/index.ts';
+import { shownLabel, type Trace, type TraceEvent } from '../../trace/index.ts';
+import type { Failure } from '../../play/index.ts';
+import { Patience } from '../loop/index.ts';
 import { realign } from './realign.ts';
-import { mapLazily, type Replayer } from './replay.ts';
+import type { Replayer } from './replayer.ts';
 import type { Moment } from './simpler-timelines.ts';
 import { isOnlyDelay, shrinkSites, withAllThreads } from './sites.ts';
 
@@ -67,11 +67,10 @@ export function* shrinkMachine(
     return { failure: candidate, plan, occasions: [], moments: [], hasRare: false };
   }
   /** Keeps the run if the violation still happens in it. */
-  function* accepts(run: Run, isRequired = false, later?: Iterable<MachinePlan>): Work<boolean> {
+  function* accepts(run: Run, isRequired = false): Work<boolean> {
     // A run that Linux shows comes before a shorter one.
     const isAnyLength = run.plan.linux === true && best.plan.linux !== true;
-    const next = later && mapLazily(later, (plan) => runWith(plan).failure);
-    const how = { observer: observerOf(run), isRequired, isAnyLength, next };
+    const how = { observer: observerOf(run), isRequired, isAnyLength };
     const world = yield* replayer.fails(run.failure, how);
     if (world !== null) best = run;
     return world !== null;
@@ -96,8 +95,7 @@ export function* shrinkMachine(
       ...best.plan,
       [name]: some.length > 0 && byHost(some),
     });
-    return (some: readonly Occasion[], later: Iterable<Occasion[]> = []) =>
-      accepts(runWith(planOf(some)), false, mapLazily(later, planOf));
+    return (some: readonly Occasion[]) => accepts(runWith(planOf(some)));
   }
   function* isObserved(): Work<boolean> {
     return best.hasRare !== undefined || (yield* accepts(runWith(best.plan)));
@@ -109,7 +107,7 @@ export function* shrinkMachine(
     if (plan.linux === true || hasRare === false) return;
     if (yield* accepts(runWith(onLinux(plan)), plan.linux === undefined)) return;
     if (yield* acceptsWithMovedFaults(onLinux(plan))) return;
-    if (replayer.isOutOfTime()) return;
+    if (replayer.interrupted()) return;
     const marked = { ...plan, linux: false };
     const subject = withMachine(before.subject, marked);
     best = { ...best, plan: marked, failure: { ...before, subject } };
@@ -127,11 +125,11 @@ export function* shrinkMachine(
     if (unseen.length > 1) yield* accepts(runWith(without(unseen)));
   }
   const active = remaining();
-  for (const [i, name] of active.entries()) {
+  const acceptsWithout = (name: MachineBehaviour) => accepts(runWith(without([name])));
+  for (const [name, attempt] of replayer.queued(active, acceptsWithout)) {
     // The run without any behaviour has been tried.
-    if (remaining().length === 1 && (i === 0 || replayer.isCostly)) break;
-    const later = active.slice(i + 1).map((other) => without([other]));
-    yield* accepts(runWith(without([name])), false, later);
+    if (remaining().length === 1 && (name === active[0] || replayer.isCostly)) break;
+    yield* attempt();
   }
   if (best.plan.interruptions === true && (yield* isObserved())) {
     const sites = best.occasions.filter(({ behaviour }) => behaviour === 'interruptions');
@@ -140,13 +138,13 @@ export function* shrinkMachine(
   if (byOccasion && (yield* isObserved())) {
     const patience = new Patience(replayer, MAX_FAILED_TRIES);
     for (const name of remaining()) {
-      if (patience.isOver()) break;
+      if (replayer.givesUp(patience)) break;
       if (yield* acceptsWithMovedFaults(without([name]))) patience.renew();
     }
     for (const name of remaining()) {
       const all = distinct(best.occasions).filter(({ behaviour }) => behaviour === name);
       const acceptsOnly = only(name);
-      if (all.length === 0 || patience.isOver() || !(yield* acceptsOnly(all))) continue;
+      if (all.length === 0 || replayer.givesUp(patience) || !(yield* acceptsOnly(all))) continue;
       const kept = yield* replayer.fewest(all, acceptsOnly, { maxFailedTries: MAX_FAILED_TRIES });
       if (kept.length <= NAMED) patience.renew();
     }

@@ -3,7 +3,7 @@
  * event that it was aimed at, and the delay wrongly appears necessary. This file therefore moves
  * faults along with their events.
  */
-import type { TimedFault } from '../faults/index.ts';
+import type { TimedFault } from '../../faults/index.ts';
 import type { Moment } from './simpler-timelines.ts';
 
 /**

@@ -1,9 +1,9 @@
 /** A candidate that passes plays to its end, so a shrink first cuts the run at its violation. */
-import { workOf } from '../engine/index.ts';
-import { nodeKindOf } from '../scenario/index.ts';
-import type { RunTimeline } from '../search/index.ts';
-import { endOfFaults, endsAtHarm, needsTime, type Failure, type Work } from '../play/index.ts';
-import { SLACK_US, type Replayer } from './replay.ts';
+import { workOf, type Work } from '../../engine/index.ts';
+import { nodeKindOf } from '../../scenario/index.ts';
+import type { RunTimeline } from '../../search/index.ts';
+import { endOfFaults, endsAtHarm, needsTime, type Failure } from '../../play/index.ts';
+import { SLACK_US, type Replayer } from './replayer.ts';
 
 /** A cheap run keeps the time that fits into this work, since a simpler one may fail later. */
 const AFFORDABLE_WORK = 20_000;

@@ -2,10 +2,10 @@
  * Programs that never rest make the wait for their recovery cost many runs. So the candidates of a
  * failed check of progress get a short wait, and only the result gets the whole one.
  */
-import { FINAL_CHECK, workOf, type World } from '../engine/index.ts';
-import { nodeKindOf } from '../scenario/index.ts';
-import { needsTime, type Failure, type Work } from '../play/index.ts';
-import type { Replayer } from './replay.ts';
+import { FINAL_CHECK, workOf, type Work, type World } from '../../engine/index.ts';
+import { nodeKindOf } from '../../scenario/index.ts';
+import { needsTime, type Failure } from '../../play/index.ts';
+import type { Replayer } from './replayer.ts';
 import { withSteps, type Timed } from './timeline.ts';
 
 /** Every candidate can afford a wait of this much work. */

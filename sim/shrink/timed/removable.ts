@@ -1,8 +1,9 @@
 /** Removes the requests that a program has offered for removal, by asking `isRemoved`. */
-import { changed } from '../load/run/index.ts';
-import { nodeKindOf, setting } from '../scenario/index.ts';
-import type { Failure, Work } from '../play/index.ts';
-import { mapLazily, type Replayer } from './replay.ts';
+import { changed } from '../../load/run/index.ts';
+import { nodeKindOf, setting } from '../../scenario/index.ts';
+import type { Failure } from '../../play/index.ts';
+import type { Work } from '../../engine/index.ts';
+import type { Replayer } from './replayer.ts';
 
 /** The rest of the budget is left for the faults. */
 const SHARE = 0.5;
@@ -22,10 +23,6 @@ export function* shrinkRemovable(failure: Failure, replayer: Replayer): Work<Fai
     const edits = setting({ kept_requests: { ...subject.scenario.kept_requests, ...byHost } });
     return { ...failure, subject: changed(subject, edits) };
   }
-  const kept = yield* replayer.fewest(
-    all,
-    (some, later) => replayer.fails(only(some), { next: mapLazily(later, only) }),
-    { share: SHARE },
-  );
+  const kept = yield* replayer.fewest(all, (some) => replayer.fails(only(some)), { share: SHARE });
   return kept.length === all.length ? failure : only(kept);
 }

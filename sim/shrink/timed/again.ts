@@ -2,13 +2,13 @@
  * Searches other seeds for the same failure, without faults and in less time. A race that needs no
  * fault may still need one with its own seed, because the fault shifts the requests that collide.
  */
-import { FINAL_CHECK } from '../engine/index.ts';
-import { nodeKindOf } from '../scenario/index.ts';
-import { needsTime, type Failure, type Work } from '../play/index.ts';
-import { SHORT_ENOUGH } from './any-order.ts';
+import { FINAL_CHECK, type Work } from '../../engine/index.ts';
+import { nodeKindOf } from '../../scenario/index.ts';
+import { needsTime, type Failure } from '../../play/index.ts';
+import { SHORT_ENOUGH } from '../any-order.ts';
 import { onLinux, withMachine } from './machine.ts';
-import { Patience } from './patience.ts';
-import type { Replayer } from './replay.ts';
+import { Patience } from '../loop/index.ts';
+import type { Replayer } from './replayer.ts';
 
 const SHORTEST_US = 250_000;
 /** Tried with each duration. */
@@ -42,7 +42,7 @@ export function* searchAgain(
   for (let us = SHORTEST_US; us < 4 * timeline.durationUs; us *= 4) {
     const durationUs = Math.min(us, timeline.durationUs);
     for (let i = 0; i < SEEDS; i++) {
-      if (replayer.events >= last || replayer.mustStop() || patience.isOver()) return null;
+      if (replayer.events >= last || replayer.mustStop() || replayer.givesUp(patience)) return null;
       const other = { ...best, subject: pinned, seed: `${seed}+${++tries}` };
       const candidate = { ...other, timeline: { faults: [], durationUs } };
       const spent = replayer.events;

@@ -1,25 +1,33 @@
 /** Shrinks a timed run by its faults: fewer, earlier and shorter ones. It stays a timed run. */
-import { EventKind, eventStem, FINAL_CHECK } from '../engine/index.ts';
-import type { AnyMessage, Observer, PendingEvent, Violation, World } from '../engine/index.ts';
-import { programOf } from '../faults/index.ts';
-import { searchedModelOf } from '../scenario/index.ts';
-import type { RunTimeline } from '../search/index.ts';
-import { variantOf, type Shrunk } from './steps/index.ts';
-import { runScenario } from '../trace/index.ts';
+import {
+  drain,
+  EventKind,
+  eventStem,
+  FINAL_CHECK,
+  type AnyMessage,
+  type Observer,
+  type PendingEvent,
+  type Violation,
+  type Work,
+  type World,
+} from '../../engine/index.ts';
 import {
   endOfFaults,
   endsAtHarm,
   HARM_US,
   needsTime,
   Notes,
-  prepareCandidate,
+  playNoting,
   type Failure,
-  type Work,
-} from '../play/index.ts';
-import { CHEAP_SHRINK, FEW_FAULTS } from './allowance.ts';
+} from '../../play/index.ts';
+import { programOf } from '../../faults/index.ts';
+import { searchedModelOf } from '../../scenario/index.ts';
+import type { RunTimeline } from '../../search/index.ts';
+import { variantOf, type Shrunk } from '../steps/index.ts';
+import { CHEAP_SHRINK, FEW_FAULTS } from '../allowance.ts';
 import { until } from './cut.ts';
-import { Patience } from './patience.ts';
-import { mapLazily, SLACK_US, type Attempt, type Replayer } from './replay.ts';
+import { Patience } from '../loop/index.ts';
+import { SLACK_US, type Attempt, type Replayer } from './replayer.ts';
 import { earlyTails, simpler, weightOf, type Faults, type Moment } from './simpler-timelines.ts';
 
 interface Run {
@@ -92,7 +100,7 @@ export function* shrinkTimeline(
   }
 
   let best = yield* attempt(found);
-  if (best === null) return replayer.isOutOfTime() ? withSteps(failure, replayer) : null;
+  if (best === null) return replayer.interrupted() ? withSteps(failure, replayer) : null;
   const calm: Moment[] = [];
   const faultFree = { ...best.timeline, faults: [] };
   if (found.faults.length > 0) best = (yield* attempt(faultFree, calm)) ?? best;
@@ -103,7 +111,7 @@ export function* shrinkTimeline(
   for (const tail of isLate ? earlyTails(best.timeline.faults, best.moments, calm, 2) : []) {
     const durationUs: number = best.timeline.durationUs - 1000 * Math.floor(tail.savedUs / 1000);
     if (durationUs > best.timeline.durationUs / 2) continue;
-    if (patience.isOver()) break;
+    if (replayer.givesUp(patience)) break;
     const run: Run | null = yield* attempt({ faults: tail.faults, durationUs });
     if (run === null) continue;
     best = run;
@@ -130,13 +138,16 @@ export function* shrinkTimeline(
     const { moments }: Run = best;
     const keyOf = (faults: Faults): string =>
       hasShortWait ? roughKeyOf(faults, current.faults) : JSON.stringify(faults);
-    const untried = function* (): Generator<Faults> {
-      for (const faults of simpler(current.faults, moments, calm, { onlyRemoves, model, drawn }))
-        if (!tried.has(keyOf(faults))) yield faults;
+    const candidates = simpler(current.faults, moments, calm, { onlyRemoves, model, drawn });
+    const probe = (faults: Faults) => attempt(withFaults(current, faults));
+    // Threads would play a candidate ahead of time although it has been tried.
+    const untried = function* (all: Iterable<Faults>): Generator<Faults> {
+      for (const faults of all) if (!tried.has(keyOf(faults))) yield faults;
     };
     const own = new Set(current.faults);
     const hasMany = hasShortWait && current.faults.length > FEW_FAULTS;
-    for (const faults of untried()) {
+    for (const [faults, trying] of replayer.queued(untried(candidates), probe)) {
+      if (tried.has(keyOf(faults))) continue;
       if (replayer.mustStop()) break;
       // Every removal is tried, because the report says that each fault is needed.
       const isRemoval = faults.every((one) => own.has(one));
@@ -145,14 +156,9 @@ export function* shrinkTimeline(
         replayer.onTangled?.(replayer.work);
         yield;
       }
-      if (!isRemoval && patience.isOver(isFewer)) continue;
+      if (!isRemoval && replayer.givesUp(patience, isFewer)) continue;
       tried.add(keyOf(faults));
-      const next = mapLazily(untried(), (some) => ({
-        ...failure,
-        timeline: withFaults(current, some),
-      }));
-      const trying = attempt(withFaults(current, faults), [], { next });
-      const run: Run | null = yield* isRemoval ? patience.apartFrom(trying) : trying;
+      const run: Run | null = yield* isRemoval ? patience.apartFrom(trying()) : trying();
       if (run === null) continue;
       if (!isFewer && !keepsDuration && run.moments.length > best.moments.length) continue;
       if (isFewer || run.moments.length < GAIN * best.moments.length) patience.renew();
@@ -178,10 +184,8 @@ function roughKeyOf(faults: Faults, current: Faults): string {
 /** Plays the failure's timeline once more, to name its events. */
 export function withSteps(failure: Failure, tries: Tries): Timed {
   const notes = new Notes();
-  const watch = Object.assign(notes, { begin: (world: World) => notes.follow(world) });
-  const { world } = runScenario(prepareCandidate(failure), { observers: [watch] });
-  const violation = world.violation ?? failure.violation;
-  const played = { ...failure, violation, steps: notes.steps, atEnd: notes.isOver };
+  const { failure: again } = drain(playNoting(failure, {}, notes));
+  const played = again ?? { ...failure, steps: notes.steps, atEnd: notes.isOver };
   const shrunk = asShrunk(played, tries, notes.labels);
   // After the last fault of a liveness failure, time just passes.
   const last = needsTime(failure) ? notes.steps.findLastIndex(({ fault }) => fault) + 1 : Infinity;

@@ -1,7 +1,7 @@
-/** Liveness failures in one form: "these steps, then time passes without faults". */
+/** Stalls in one form: "these steps, then time passes without faults". */
+import { demandOf, isMemberCheck, playCheck } from '../progress/index.ts';
 import { isEventual, timed, UnderSearch, World, type FaultAction } from '../engine/index.ts';
 import { familyOf, type Fault } from '../faults/index.ts';
-import { isMemberCheck, PROBE_US, PROBES, PROGRESS } from '../progress/index.ts';
 import { tryChanged, type Subject } from '../load/run/index.ts';
 import { catalogue as builtIn } from '../load/registry/index.ts';
 import { hasRandomByzantineFaults, nodeKindOf, removing, setting } from '../scenario/index.ts';
@@ -15,11 +15,11 @@ const FEWEST_EVENTS = 100_000;
 const EVENTS_OF_CHECK = 512;
 
 /**
- * Splits a failure into the steps that cause the stall and a fault-free phase. Only the steps are
+ * Splits a failure into the steps that cause the stall and a check of progress. Only the steps are
  * shrunk, so no candidate fails just because a fault never ended or time ran out. Returns null if
  * the violation does not reproduce in this form.
  */
-export function asLivenessFailure(found: Failure): Failure | null {
+export function withStallCheck(found: Failure): Failure | null {
   const subject = withoutTimeline(found);
   if (subject === null) return null;
   const beginning = withoutMostOfCheck(found);
@@ -28,14 +28,20 @@ export function asLivenessFailure(found: Failure): Failure | null {
 
 /** The check of a class is most of a long stall, and only its first events can have caused that. */
 function withoutMostOfCheck(found: Failure): Failure | null {
-  const { steps, violation, faultFreeFrom = 0 } = found;
-  const kept = Math.max(faultFreeFrom, lastFaultIn(steps) + 1) + EVENTS_OF_CHECK;
+  const { steps, violation } = found;
+  const kept = lastFaultIn(steps) + 1 + EVENTS_OF_CHECK;
   if (!isMemberCheck(violation.invariant) || steps.length < 2 * kept) return null;
   return { ...found, steps: steps.slice(0, kept) };
 }
 
 function lastFaultIn(steps: readonly Step[]): number {
   return steps.findLastIndex(({ fault }) => fault && fault.kind !== 'request');
+}
+
+/** The step with which the faults of the search have ended, or else the one after the last fault. */
+function faultsEndIn(steps: readonly Step[]): number {
+  const marked = steps.findIndex(({ endsFaults, fault }) => endsFaults && fault?.kind === 'heal');
+  return marked < 0 ? lastFaultIn(steps) + 1 : marked;
 }
 
 /** `subject` has no timeline. */
@@ -46,23 +52,20 @@ function split(found: Failure, subject: Subject): Failure | null {
   const quietUs = violation.at - (steps[lastFault]?.at ?? 0);
   // Other steps may take longer to show the violation, unless it is checked only at the end.
   const forUs = atEnd ? quietUs : 2 * quietUs;
-  const faultFree = {
-    faults: closingFaults(steps, world),
-    ...(violation.invariant === PROGRESS
-      ? { forUs: PROBES * PROBE_US, probes: PROBES * world.network.lossFactor }
-      : { forUs, probes: 0 }),
-    maxEvents: Math.max(FEWEST_EVENTS, 4 * steps.length),
-  };
-  const whole = { ...found, subject, seed, faultFree };
-  const { makeWorld, variant, settle } = shrinkRequestOf(whole);
+  const { invariant } = violation;
+  const maxEvents = Math.max(FEWEST_EVENTS, 4 * steps.length);
+  const demand = demandOf(world, invariant, { forUs, maxEvents });
+  const check = { invariant, faults: closingFaults(steps, world), demand };
+  const whole = { ...found, subject, seed, check };
+  const { makeWorld, variant } = shrinkRequestOf(whole);
   const prefix = makeWorld(variant);
   if (prefix === null) return null;
   let done = 0;
-  for (const cut of cutPoints(steps, found.faultFreeFrom ?? lastFault + 1, lastFault + 1)) {
+  for (const cut of cutPoints(steps, faultsEndIn(found.steps), lastFault + 1)) {
     followSteps(prefix, steps.slice(done, cut));
     done = cut;
     if (prefix.violation !== null) break;
-    const again = settle?.(prefix.fork()) ?? null;
+    const again = playCheck(prefix.fork(), check);
     if (again !== null && isSameKind(again, violation)) {
       return { ...whole, steps: steps.slice(0, cut) };
     }
