@@ -5,6 +5,7 @@ import { causalOrder, fifoOrder, totalOrder } from './invariants/order.ts';
 import { frugal, reachesAll } from './invariants/spread.ts';
 import { broadcastMutants, mutatedBroadcast } from './mutants.ts';
 import { erase } from '../../sim/engine/index.ts';
+import { TOLERANCES } from '../../sim/faults/index.ts';
 import type { ProtocolEntry } from '../../sim/scenario/index.ts';
 import { mutantEntry } from '../common/entry.ts';
 import type { BroadcastOptions, Order } from './state.ts';
@@ -39,6 +40,7 @@ export const broadcastEntry: ProtocolEntry = {
   description:
     'Broadcast in FIFO, causal or total order, sent directly, by flooding or along a tree.',
   create: (mutants) => erase(mutatedBroadcast(mutants)),
+  tolerates: TOLERANCES,
   optionsSchema: broadcastOptions,
   options: (written, _facts, mutants) => optionsOf(written, mutants),
   allToAll: {

@@ -6,6 +6,7 @@ import { updatePropagation } from './invariants/update-propagation.ts';
 import { chainMutants, mutatedChain } from './mutants.ts';
 import { scaledOptions, type ChainOptions } from './options.ts';
 import { erase } from '../../sim/engine/index.ts';
+import { TOLERANCES } from '../../sim/faults/index.ts';
 import type {
   ClusterFacts,
   OptionProblem,
@@ -55,6 +56,7 @@ export const chainReplicationEntry: ProtocolEntry = {
   description:
     'Chain replication: writes enter at the head and the tail answers (van Renesse, Schneider).',
   create: (mutants) => erase(mutatedChain(mutants)),
+  tolerates: TOLERANCES,
   optionsSchema,
   options,
   optionWarnings,

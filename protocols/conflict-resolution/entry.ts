@@ -13,6 +13,7 @@ import { CONTEXT_AT_REPLICA, withoutContexts } from './mutants.ts';
 import { defaultOptions, type ConflictOptions } from './options.ts';
 import { typeNames } from './types/index.ts';
 import { erase } from '../../sim/engine/index.ts';
+import { TOLERANCES } from '../../sim/faults/index.ts';
 import type {
   ClusterFacts,
   OptionProblem,
@@ -83,6 +84,7 @@ export const conflictResolutionEntry: ProtocolEntry = {
   description:
     'Replicas that accept writes locally and merge later: last writer wins, siblings, CRDTs.',
   create: (mutants) => erase(mutatedConflictResolution(mutants)),
+  tolerates: TOLERANCES,
   optionsSchema,
   options,
   optionWarnings,

@@ -5,6 +5,7 @@ import { liveness } from './invariants/liveness.ts';
 import { partsComplete, total } from './invariants/snapshots.ts';
 import { cutMutants, mutatedConsistentCut } from './mutants.ts';
 import { erase } from '../../sim/engine/index.ts';
+import { TOLERANCES } from '../../sim/faults/index.ts';
 import { milliseconds, type ProtocolEntry } from '../../sim/scenario/index.ts';
 import { mutantEntry } from '../common/entry.ts';
 import type { CutMessage } from './messages.ts';
@@ -26,6 +27,7 @@ export const consistentCutEntry: ProtocolEntry = {
   name: 'consistent-cut',
   description: 'A snapshot of a bank whose branches keep paying each other (Chandy–Lamport).',
   create: (mutants) => erase(mutatedConsistentCut(mutants)),
+  tolerates: TOLERANCES,
   optionsSchema: cutOptions,
   options(written, { latencyMs, syncMs }) {
     const { opening, pay_ms: payMs, snapshot_ms: snapshotMs, ...rest } = cutOptions.parse(written);

@@ -7,6 +7,7 @@ import { multiPaxosMutants, mutatedMultiPaxos } from './mutants/index.ts';
 import { scaledOptions, type MultiPaxosOptions } from './options.ts';
 import { administrationProblem } from './reconfiguration.ts';
 import { erase, merged, nodeName } from '../../sim/engine/index.ts';
+import { TOLERANCES } from '../../sim/faults/index.ts';
 import type { ClusterFacts, ProtocolEntry, ScriptCommand } from '../../sim/scenario/index.ts';
 import { mutantEntry, nodeOption } from '../common/entry.ts';
 
@@ -84,6 +85,7 @@ export const multiPaxosEntry: ProtocolEntry = {
   name: 'multi-paxos',
   description: 'A replicated log of numbered proposals that tolerates crashes (Lamport).',
   create: (mutants) => erase(mutatedMultiPaxos(mutants)),
+  tolerates: TOLERANCES,
   optionsSchema,
   options,
   searchOptions: (needs) => ({

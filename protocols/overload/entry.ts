@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { liveness } from './invariants.ts';
 import { mutatedOverload, overloadMutants } from './mutants.ts';
 import { erase } from '../../sim/engine/index.ts';
+import { TOLERANCES } from '../../sim/faults/index.ts';
 import { milliseconds } from '../../sim/scenario/index.ts';
 import type { ClusterFacts, OptionProblem, ProtocolEntry } from '../../sim/scenario/index.ts';
 import { mutantEntry } from '../common/entry.ts';
@@ -23,6 +24,7 @@ export const overloadEntry: ProtocolEntry = {
   name: 'overload',
   description: 'A server with a queue, and clients that retry after a timeout.',
   create: (mutants) => erase(mutatedOverload(mutants)),
+  tolerates: TOLERANCES,
   optionsSchema: overloadOptions,
   options(written, { latencyMs }) {
     const parsed = overloadOptions.parse(written);

@@ -4,6 +4,7 @@ import { internal, further, pbftInvariants } from './invariants/index.ts';
 import { mutatedPbft, pbftMutants } from './mutants/index.ts';
 import { scaledOptions, type PbftOptions } from './options.ts';
 import { erase } from '../../sim/engine/index.ts';
+import { TOLERANCES } from '../../sim/faults/index.ts';
 import type { ClusterFacts, ProtocolEntry } from '../../sim/scenario/index.ts';
 import { mutantEntry } from '../common/entry.ts';
 import { pbftLies } from './entry-byzantine.ts';
@@ -69,6 +70,7 @@ export const pbftEntry: ProtocolEntry = {
   description:
     'A replicated log in which 3f + 1 nodes tolerate f Byzantine nodes (Castro, Liskov).',
   create: (mutants) => ({ ...erase(mutatedPbft(mutants)), isBuiltIn: true }),
+  tolerates: TOLERANCES,
   optionsSchema,
   options,
   optionProblems,

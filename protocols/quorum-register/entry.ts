@@ -9,6 +9,7 @@ import { mutatedRegister, registerMutants } from './mutants.ts';
 import { defaultOptions, type RegisterOptions } from './options.ts';
 import { givesUpEarly, registerPromises } from './entry-promises.ts';
 import { erase } from '../../sim/engine/index.ts';
+import { TOLERANCES } from '../../sim/faults/index.ts';
 import type { ClusterFacts, OptionProblem, ProtocolEntry } from '../../sim/scenario/index.ts';
 
 const quorum = z.int().min(1).max(1000).optional();
@@ -71,6 +72,7 @@ export const quorumRegisterEntry: ProtocolEntry = {
   name: 'quorum-register',
   description: 'A replicated register that needs no leader, only overlapping quorums (ABD).',
   create: (mutants) => erase(mutatedRegister(mutants)),
+  tolerates: TOLERANCES,
   optionsSchema,
   options,
   optionProblems,

@@ -10,6 +10,7 @@ import { mutantEntry } from '../common/entry.ts';
 import type { Entry } from './messages.ts';
 import { mutatedRaft, raftMutants } from './mutants/index.ts';
 import { erase } from '../../sim/engine/index.ts';
+import { TOLERANCES } from '../../sim/faults/index.ts';
 import type { InitialNode, ProtocolEntry, ScriptCommand } from '../../sim/scenario/index.ts';
 import { optionProblems, optionWarnings, timeouts } from './entry-option-checks.ts';
 import { optionsSchema, resolvedOptions, type Written } from './entry-options.ts';
@@ -20,6 +21,7 @@ export const raftEntry: ProtocolEntry = {
   name: 'raft',
   description: 'A replicated log with a strong leader that tolerates crashes (Ongaro, Ousterhout).',
   create: (mutants) => ({ ...erase(mutatedRaft(mutants)), isBuiltIn: true }),
+  tolerates: TOLERANCES,
   optionsSchema,
   options: resolvedOptions,
   // One entry per message and early snapshots expose bugs in fewer events. Snapshots are chunked

@@ -7,6 +7,7 @@ import { mutatedReplication, replicationMutants } from './mutants.ts';
 import { scaledOptions, type ReplicationOptions } from './options.ts';
 import { replicationPromises } from './entry-promises.ts';
 import { erase } from '../../sim/engine/index.ts';
+import { TOLERANCES } from '../../sim/faults/index.ts';
 import type { ClusterFacts, OptionProblem, ProtocolEntry } from '../../sim/scenario/index.ts';
 import { mutantEntry } from '../common/entry.ts';
 
@@ -78,6 +79,7 @@ export const replicationEntry: ProtocolEntry = {
   name: 'replication',
   description: 'Primary and backups: synchronous, semi-synchronous or asynchronous log shipping.',
   create: (mutants) => erase(mutatedReplication(mutants)),
+  tolerates: TOLERANCES,
   optionsSchema,
   options,
   optionProblems,

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { agreement, attack, liveness } from './invariants.ts';
 import { generalsMutants, mutatedTwoGenerals } from './mutants.ts';
 import { erase } from '../../sim/engine/index.ts';
+import { TOLERANCES } from '../../sim/faults/index.ts';
 import { milliseconds, type ProtocolEntry } from '../../sim/scenario/index.ts';
 import { mutantEntry } from '../common/entry.ts';
 
@@ -27,6 +28,7 @@ export const twoGeneralsEntry: ProtocolEntry = {
   name: 'two-generals',
   description: 'Two generals who must attack together, and messengers who may be captured.',
   create: (mutants) => erase(mutatedTwoGenerals(mutants)),
+  tolerates: TOLERANCES,
   optionsSchema: generalsOptions,
   options(written) {
     const { enough = null, resend_ms: resendMs, dawn_ms: dawnMs } = generalsOptions.parse(written);

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { alwaysIssues, uniqueness } from './invariants.ts';
 import { idMutants, mutatedUniqueIds } from './mutants.ts';
 import { erase } from '../../sim/engine/index.ts';
+import { TOLERANCES } from '../../sim/faults/index.ts';
 import type { ProtocolEntry } from '../../sim/scenario/index.ts';
 import { mutantEntry } from '../common/entry.ts';
 
@@ -10,6 +11,7 @@ export const uniqueIdsEntry: ProtocolEntry = {
   name: 'unique-ids',
   description: 'Identifiers made of time, node and counter, without coordination (Snowflake).',
   create: (mutants) => erase(mutatedUniqueIds(mutants)),
+  tolerates: TOLERANCES,
   optionsSchema: z.strictObject({}).describe('This protocol has no options.'),
   options: () => Object.freeze({}),
   consistency: 'nothing',

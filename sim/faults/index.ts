@@ -114,3 +114,4 @@ export { latestFault, type Excuse } from './hindrance.ts';
 export { isLeaderless, observe } from './nodes.ts';
 export { BEYOND_BOUNDS } from './performed.ts';
 export { isProbe, probe } from './probe.ts';
+export { TOLERANCES, type Tolerance } from './tolerances.ts';

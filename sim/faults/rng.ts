@@ -15,6 +15,10 @@ export class Rng {
     return valueOf(mix(this.seed, this.count++), bound);
   }
 
+  among<Item>(items: readonly Item[]): Item {
+    return items[this.below(items.length)] as Item;
+  }
+
   /** A 32-bit integer. */
   bits(): number {
     return finish(mix(this.seed, this.count++));

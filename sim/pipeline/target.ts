@@ -17,6 +17,7 @@ import {
   defaultPortfolio,
   defaultProbes,
   defaultScope,
+  ownKindsIn,
   portfolioFor,
   scopeFor,
   SWARM_US,
@@ -25,8 +26,8 @@ import { driftBoundOf, isLeaderless } from '../faults/index.ts';
 import type { Portfolio, Probe, Scope, Search } from '../search/index.ts';
 import { demandsOf, listsProgress } from './verdict/listed.ts';
 import { begin } from '../play/index.ts';
-import { isLengthStated, outlivesSessions, probesReads, totalOutagesOf } from './find/deep-bugs.ts';
-import { extraFaultsOf } from './find/deep-bugs.ts';
+import { isLengthStated, outlivesSessions, probesReads } from './find/deep-bugs.ts';
+import { extraFaultsOf, hasTotalOutages } from './find/deep-bugs.ts';
 import { drawnRunSeeds } from './find/run-seeds.ts';
 import { portfolioNamed } from './find/strategies.ts';
 import { tuned } from './find/tuning.ts';
@@ -52,10 +53,7 @@ export function searchFor(target: Target): Search {
   const runSeedOf = hasConsecutiveSeeds ? (run: number) => Number(seed) + run : drawnRunSeeds(seed);
   const checksProgress = listsProgress(subject, isPickedStrategy ? defaultPortfolio : portfolio);
   const scope = { checksProgress };
-  const search = { ...searchOf(subject, { seed, portfolio, scope }), runSeedOf };
-  // A consecutive seed is reported as the way to repeat its run, so nothing may be learnt.
-  const { later: _, ...fixed } = search.portfolio;
-  return hasConsecutiveSeeds ? { ...search, portfolio: fixed } : search;
+  return { ...searchOf(subject, { seed, portfolio, scope }), runSeedOf };
 }
 
 export interface SearchOptions {
@@ -82,7 +80,7 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
   const extraFaults = extraFaultsOf(subject);
   const extra = extraFaults.length > 0 && { extraFaults };
   const about = {
-    ...extra,
+    hasExtraFaults: ownKindsIn({ extraFaults, ...(faults && { faults }) }).length > 0,
     ...(faults && { faults }),
     hasTimeline: hasTimeline(subject),
     isLong: scenario.duration > SWARM_US + 1_000_000,
@@ -105,8 +103,7 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
       showsRoles &&
       (scenario.workload?.clients ?? 0) > 1 &&
       (isClassWithElections || !isLeaderless(begin(subject, seed).world)),
-    totalOutages: totalOutagesOf(subject),
-    writesTakeTime: world.disk.syncUs > 0,
+    hasTotalOutages: hasTotalOutages(subject),
     needsWholePhase: world.invariants.some(needsWholePhase),
     // Bounded liveness is checked, and no timeline injects a fault after everything is healed.
     promisesProgress: !hasTimeline(subject) && world.invariants.some(isEventual),

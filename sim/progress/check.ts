@@ -21,7 +21,7 @@ import { hasLog } from './members/goal.ts';
 import { IDLE_PROGRESS } from './members/idle.ts';
 import { isMemberCheck } from './members/checks.ts';
 import { PROGRESS } from './monitors/core-progress.ts';
-import { hasOnlyOurCode, type ProgressScope } from './scope.ts';
+import { tolerates, type ProgressScope } from './scope.ts';
 import { adoptWarnings } from './bare-quorum.ts';
 import { availableNodes } from './core.ts';
 import { askFurther, askMembers, awaitIdleMembers, playPhase, watchWith } from './demands.ts';
@@ -37,7 +37,6 @@ interface Played {
   readonly violation: Violation | null;
   readonly world: World;
   readonly worldSeed: string;
-  readonly repeat?: (watch: Watch) => Played;
   readonly faultFreeFrom?: number;
 }
 
@@ -121,10 +120,10 @@ interface Asked {
 }
 
 function withCommands(played: Played, check: Check, watch?: Watch): Played {
-  const { world, worldSeed, repeat, faultFreeFrom } = played;
+  const { world, worldSeed, faultFreeFrom } = played;
   const { plan, scope } = check;
   const ask = (): Asked => askOnCopy(world, check);
-  const mayFail = hasOnlyOurCode(scope) || plan.asksMembers === true;
+  const mayFail = tolerates(scope, 'extra-requests') || plan.asksMembers === true;
   const asked = mayFail ? ask() : aside(ask);
   const events = played.events + (asked?.world ?? world).counters.events - world.counters.events;
   const violation = asked?.world.violation ?? null;
@@ -136,9 +135,7 @@ function withCommands(played: Played, check: Check, watch?: Watch): Played {
   // Only now is it known that the commands belong to the run's story.
   if (watch !== undefined) askOnCopy(world, check, watch);
   const faultFree = plan.hasPhase && faultFreeFrom !== undefined && { faultFreeFrom };
-  const failed: Played = { events, violation, world: asked.world, worldSeed, ...faultFree };
-  if (repeat === undefined) return failed;
-  return { ...failed, repeat: (again) => withCommands(repeat(again), check, again) };
+  return { events, violation, world: asked.world, worldSeed, ...faultFree };
 }
 
 function askOnCopy(ended: World, { plan, scope }: Check, watch?: Watch): Asked {
@@ -160,8 +157,8 @@ function askOnCopy(ended: World, { plan, scope }: Check, watch?: Watch): Asked {
   const hasOneDecision = memberOutcomesIn(world).some(({ cause }) => cause === 'single-decision');
   if (hasPassed && asksFurther(plan) && !hasOneDecision) {
     const outcomes = memberOutcomesIn(world);
-    if (hasOnlyOurCode(scope)) askFurther(world, plan);
-    else askUsersCodeFurther(world, plan);
+    if (tolerates(scope, 'extra-requests')) askFurther(world, plan);
+    else askWithoutSafety(world, plan);
     return { world, outcomes, isFurther: true };
   }
   // The others return to a settled leader, so no election hides a flaw in catching up.
@@ -174,8 +171,8 @@ function askOnCopy(ended: World, { plan, scope }: Check, watch?: Watch): Asked {
   return { world, outcomes: memberOutcomesIn(world), isFurther: false };
 }
 
-/** A user's rules of safety need not expect these requests, so only checks of progress go on. */
-function askUsersCodeFurther(world: World, plan: Plan): void {
+/** The rules of safety need not expect these requests, so only checks of progress go on. */
+function askWithoutSafety(world: World, plan: Plan): void {
   const safety = world.config.invariants.filter((one) => !isEventual(one));
   world.watchers = world.watchers.filter(({ id }) => !safety.some((one) => one.id === id));
   if (plan.asksMembers === true) askFurther(world, plan);

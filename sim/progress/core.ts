@@ -5,7 +5,7 @@ import { hasLog } from './members/goal.ts';
 import { observe } from '../faults/index.ts';
 import { inFlight } from './losses.ts';
 import type { Rng } from '../faults/index.ts';
-import { hasOnlyOurCode, type ProgressScope } from './scope.ts';
+import { tolerates, type ProgressScope } from './scope.ts';
 
 /** The nodes that run, and as many of the others as the bounds allow to restart. */
 export function availableNodes(world: World): number[] {
@@ -60,8 +60,8 @@ export function drawSurvivors(
       ? scope.crashes > 0 || down.includes(node)
       : scope.faults.destroy?.includes(world.nodeIds[node] as string) === true;
   const order = [...preferred, ...(isSparing ? [] : inRandomOrder(world, rng))];
-  // Only Schism's own monitors are known to excuse a node that has missed a change of members.
-  const asksNewest = hasOnlyOurCode(scope) && rng.below(2) === 0;
+  // Such a quorum may have a node that has missed a change of members.
+  const asksNewest = tolerates(scope, 'any-quorum') && rng.below(2) === 0;
   const decides = decidersOf(world, asksNewest ? foremost : undefined);
   return withoutSpare(world, order.filter(mayStayDown), decides);
 }

@@ -34,11 +34,10 @@ export {
   hasIdleCheck,
   isCheckedInPhase,
   promisesQuorum,
-  type LivenessOptions,
   type Plan,
   type Wish,
 } from './plan.ts';
-export { hasOnlyOurCode, type ProgressScope } from './scope.ts';
+export { tolerates, type ProgressScope } from './scope.ts';
 export {
   demandOf,
   playCheck,

@@ -7,7 +7,7 @@ import { PROBE_US, PROBES, showsDecisions } from './monitors/core-progress.ts';
 import { wholePhaseUs } from './monitors/fault-free-phase.ts';
 import { driftBoundOf, FAR_STEP_US, isLeaderless, type Rng } from '../faults/index.ts';
 import { observe } from '../faults/index.ts';
-import { hasOnlyOurCode, type ProgressScope } from './scope.ts';
+import { tolerates, type ProgressScope } from './scope.ts';
 import { needsAllNodes, unstatedIn } from './bare-quorum.ts';
 import { availableNodes, decidesByQuorum, drawSurvivors, latestSender } from './core.ts';
 
@@ -110,7 +110,7 @@ export function drawPlan(world: World, scope: ProgressScope, rng: Rng, wish: Wis
       (asksMembers || decidesByQuorum(world)) &&
       oneIn(IDLE_ONE_IN.unasked);
   const takesPuts = asksMembers || (world.protocol.takesPuts ?? !isLeaderless(world));
-  const mayAskFurther = scope.furtherDemands !== undefined && takesPuts;
+  const mayAskFurther = scope.asksFurther === true && takesPuts;
   return {
     core,
     hasPhase,
@@ -121,8 +121,7 @@ export function drawPlan(world: World, scope: ProgressScope, rng: Rng, wish: Wis
     ...(isUneven && { fastNode: core[rng.below(core.length)] as number }),
     ...drawLosses(world, scope, rng),
     twinCore: hasTwin && unstatedIn(world.config).length > 0 ? quorum : undefined,
-    // A user's protocol may rightly depend on clocks that agree.
-    keepsClocks: !hasPhase || (hasOnlyOurCode(scope) && oneIn(2)),
+    keepsClocks: !hasPhase || (tolerates(scope, 'any-quorum') && oneIn(2)),
     jump: hasPhase ? drawJump(world, scope, rng, core) : undefined,
     waitsIdle,
     furtherRounds: mayAskFurther ? drawFurtherRounds(world, scope, rng, wish) : 0,
@@ -169,18 +168,17 @@ function drawJump(
   rng: Rng,
   core: readonly number[],
 ): Plan['jump'] {
-  if (!toleratesJumps(world, scope) || rng.below(JUMP_ONE_IN) > 0) return;
+  if (!mayJump(world, scope) || rng.below(JUMP_ONE_IN) > 0) return;
   const nodes = rng.below(2) === 0 ? core : [core[rng.below(core.length)] as number];
   return { nodes, byUs: rng.below(FORWARDS_ONE_IN) === 0 ? FAR_STEP_US : -FAR_STEP_US };
 }
 
-function toleratesJumps(world: World, scope: ProgressScope): boolean {
-  const { extraFaults: asked = [], faults, isBuiltIn = false } = scope;
+function mayJump(world: World, scope: ProgressScope): boolean {
+  const { extraFaults: asked = [], faults } = scope;
   const isAsked = asked.includes('clock-bump') || asked.includes('clock');
   // A jump can break a lease, but only a client could see that.
   const isHarmless = driftBoundOf(world) === null || world.clients.length === 0;
-  // A user's code may rightly make progress only once the clocks agree again.
-  return isBuiltIn && isAsked && isHarmless && faults === undefined;
+  return tolerates(scope, 'wrong-clocks') && isAsked && isHarmless && faults === undefined;
 }
 
 function drawMissedNews(scope: ProgressScope, rng: Rng): Plan['missedNews'] {
@@ -189,11 +187,12 @@ function drawMissedNews(scope: ProgressScope, rng: Rng): Plan['missedNews'] {
 }
 
 function drawFurtherRounds(world: World, scope: ProgressScope, rng: Rng, { victim }: Wish): number {
-  const rounds = victim !== undefined && hasOnlyOurCode(scope) ? ROUNDS_OF_RELIEF : FURTHER_ROUNDS;
+  const rounds =
+    victim !== undefined && tolerates(scope, 'extra-requests') ? ROUNDS_OF_RELIEF : FURTHER_ROUNDS;
   const drawn = rounds[rng.below(rounds.length)] ?? 0;
   // Without a request, a protocol that has no log may have nothing to show its progress by.
   const getsNoRequest = !takesProbes(world) && !hasMemberCheck(world);
-  const isIdle = getsNoRequest && world.clients.length === 0 && hasOnlyOurCode(scope);
+  const isIdle = getsNoRequest && world.clients.length === 0 && tolerates(scope, 'extra-requests');
   return isIdle ? Math.max(1, drawn) : drawn;
 }
 

@@ -1,5 +1,5 @@
 /** What a test allows a check of progress to do, and to demand. */
-import type { ExtraFault, FaultModel } from '../faults/index.ts';
+import type { ExtraFault, FaultModel, Tolerance } from '../faults/index.ts';
 
 export interface ProgressScope {
   readonly crashes: number;
@@ -13,18 +13,14 @@ export interface ProgressScope {
   readonly extraFaults?: readonly ExtraFault[];
   /** Whether a fault-free phase also checks `liveness/core-makes-progress`. Default: true. */
   readonly checksProgress?: boolean;
-  /**
-   * Some checks of progress go on with further requests. With `all`, they also make the demands
-   * that only Schism's own protocols promise to meet. Default: no further requests.
-   */
-  readonly furtherDemands?: 'requests' | 'all';
-  /** No code or rule of a user runs, so the run may have any condition that ours tolerates. */
-  readonly isBuiltIn?: boolean;
+  /** Some checks of progress go on with further requests. */
+  readonly asksFurther?: boolean;
+  /** The conditions that a run may have besides the usual ones. */
+  readonly tolerates?: readonly Tolerance[];
   /** Some checks compare idle members with their leader, although the test has not asked. */
   readonly warnsOfIdleLag?: boolean;
 }
 
-/** Whether only a built-in protocol that promises progress runs, with its own checks. */
-export function hasOnlyOurCode({ furtherDemands }: ProgressScope): boolean {
-  return furtherDemands === 'all';
+export function tolerates(scope: ProgressScope, condition: Tolerance): boolean {
+  return scope.tolerates?.includes(condition) === true;
 }

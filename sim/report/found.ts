@@ -13,7 +13,11 @@ import { printable, storyJson, storyLines } from './story-text.ts';
 export interface Reported extends Cause {
   readonly failsBy: 'events' | 'faults';
   /** Null when the run came from a trace. */
-  readonly found: { readonly run: number; readonly runsMade?: number; readonly arm: string } | null;
+  readonly found: {
+    readonly run: number;
+    readonly runsMade?: number;
+    readonly strategy: string;
+  } | null;
   /** The regression file that has led to it. */
   readonly regressionFile?: string | undefined;
   /** Null when the run could not be repeated for shrinking. */
@@ -100,7 +104,7 @@ const ABOUT_NEEDS =
 export function shrinkText(reported: Reported, style: Style): string {
   const { found, kept, lengths, tunedOptions, told, regressionFile } = reported;
   const { isVerbose = false } = style;
-  const strategy = isVerbose ? ` (strategy: ${found?.arm})` : '';
+  const strategy = isVerbose ? ` (strategy: ${found?.strategy})` : '';
   const sentences = [
     found &&
       !regressionFile &&

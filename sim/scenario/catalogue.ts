@@ -16,6 +16,7 @@ import type {
   World,
   WorldConfig,
 } from '../engine/index.ts';
+import type { Tolerance } from '../faults/index.ts';
 import type { NodeKind } from './node-kind.ts';
 import type { Scenario } from './schema/scenario.ts';
 
@@ -178,6 +179,8 @@ export interface ProtocolEntry {
   ): readonly OptionProblem[];
   /** The timeouts of a built-in protocol that can keep it from serving. Messages name them. */
   timeouts?(written: Readonly<Record<string, unknown>>, facts: ClusterFacts): readonly Timeout[];
+  /** The conditions that a search may add to its runs. A modified protocol inherits none. */
+  readonly tolerates?: readonly Tolerance[];
   /** A request takes effect once, even if a retry outlives every session. */
   readonly outlivesSessions?: true;
   /** Options that quickly expose bugs with these needs, for `schism mutants`. */

@@ -43,9 +43,22 @@ export const RETIRED_KEYS: readonly RetiredKey[] = [
 
 /** Each retired strategy, and the one that takes its place. */
 export const RETIRED_STRATEGIES: ReadonlyMap<string, string> = new Map([
-  ['branch', 'rounds'],
-  ['byzantine-rounds', 'rounds'],
-  ['coverage-guided', 'swarm-walk'],
+  ['branch', 'random-walk'],
+  ['byzantine-rounds', 'phases'],
+  ['coverage-guided', 'random-walk'],
+  ['crash-points', 'random-walk'],
+  ['follow', 'random-walk'],
+  ['liveness', 'stalls'],
+  ['phases-liveness', 'stalls'],
+  ['pos', 'pct'],
+  ['quorums', 'phases'],
+  ['restarts', 'phases'],
+  ['rounds', 'phases'],
+  ['seeded-adversary', 'adversary'],
+  ['seeded-turns', 'turns'],
+  ['stale-leader', 'takeover'],
+  ['swarm-walk', 'random-walk'],
+  ['walks', 'random-walk'],
 ]);
 
 export const todaysStrategy = (name: string): string => RETIRED_STRATEGIES.get(name) ?? name;

@@ -11,29 +11,24 @@ import {
   type Check,
   type Plan,
 } from '../progress/index.ts';
-import { phasesWithSeries } from './phases/index.ts';
-import { reigns } from './reigns/index.ts';
 import { Rng } from './rng.ts';
-import type { Played, Runs, SearchContext, SearchStrategy, Watch } from './search-strategy.ts';
-import { isOfStalls } from './strategies/stalls.ts';
+import type { Played, Runs, SearchContext, Watch } from './search-strategy.ts';
 
-/** One run in this many is checked. A check costs most of a run. */
-const ONE_IN = 3;
+interface Odds {
+  /** One run in this many is checked. */
+  readonly oneIn: number;
+  readonly isExempt: (runSeed: number) => boolean;
+}
 
-/** Starts a block of the strategy's runs, with the checks of a class. */
-export function beginRuns(strategy: SearchStrategy, context: SearchContext): Runs {
-  const runs = strategy.begin(context);
+/** Ends some of these runs with the checks of a class. */
+export function withMemberChecks(runs: Runs, context: SearchContext, odds: Odds): Runs {
   const { scope } = context;
-  // A correct node may need longer than the check allows: to catch up with a series, or because
-  // reigns have made it back off.
-  if (strategy === phasesWithSeries || strategy === reigns) return runs;
-  if (scope.checksMembers !== true) return runs;
-  const oneIn = isOfStalls(strategy) ? 1 : ONE_IN;
+  const { oneIn, isExempt } = odds;
   const checked = (played: Played, number: number, watch?: Watch): Played => {
     const rng = new Rng(context.seedOf(number) + 2);
     const { world, victim } = played;
     if (rng.below(oneIn) > 0 || world.correctNodes.length < world.nodes.length) return played;
-    if (!canContinue(played)) return played;
+    if (isExempt(number) || !canContinue(played)) return played;
     if (availableNodes(world).length < world.nodes.length && !promisesQuorum(world)) return played;
     const wish = { hasPhase: false, asksMembers: true, victim };
     return checkProgress(played, { scope, plan: drawPlan(world, scope, rng, wish) }, watch);
@@ -49,7 +44,6 @@ export function beginRuns(strategy: SearchStrategy, context: SearchContext): Run
         return watch === undefined ? context.supervised(checkNow) : checkNow();
       },
     }),
-    ...(runs.scout && { scout: runs.scout.bind(runs) }),
   };
 }
 
@@ -81,10 +75,7 @@ export function withCheckAfterLies(
   return checkProgress(played, { scope, plan, isExcused }, watch);
 }
 
-function canContinue(played: Played): boolean {
-  const { world, violation, tape, repeat, timeline } = played;
-  // A strategy that learns keeps its worlds for later runs.
-  if (tape !== undefined || (repeat !== undefined && timeline === undefined)) return false;
+function canContinue({ world, violation }: Played): boolean {
   if (violation !== null || world.violation !== null || world.usage.ignored !== null) return false;
   const { director } = world;
   const ofSearch = director instanceof UnderSearch && !director.isOver ? 1 : 0;

@@ -1,22 +1,22 @@
 /**
- * Performs numbered runs, block by block, until one violates an invariant or the budget is spent. A
- * run depends only on the search, its number and the earlier runs of its block. The lowest failing
- * run is therefore the same for any number of workers.
+ * Performs numbered runs until one violates an invariant or the budget is spent. A run depends only
+ * on its seed, so the lowest failing run is the same for any number of workers.
  */
 import { assert, workOf, type Violation, type World, unlessKnown } from '../engine/index.ts';
 import type { Step } from '../trace/index.ts';
 import { abstractState } from './abstract.ts';
-import { Allotment } from './allotment.ts';
 import { refuseMemory } from './rule-memory.ts';
 import { SearchContext, SHARED_SEED } from './search-strategy.ts';
-import type { SearchStrategy, MakeWorld, Played, Runs, RunTimeline } from './search-strategy.ts';
-import { BLOCK, type Portfolio } from './portfolio.ts';
-import { beginBlock } from './block-runs.ts';
+import type { SearchStrategy, MakeWorld, Played, RunTimeline } from './search-strategy.ts';
+import { strategyOf, type Portfolio } from './portfolio.ts';
 import { defaultProbes, type Probe } from './probes.ts';
 import type { Scope } from './scope.ts';
 import { SHAPE_CYCLE } from './shapes.ts';
-import { StepNotes, TapeStrategy } from './record.ts';
-import { beginRuns } from './class-runs.ts';
+import { StepNotes } from './record.ts';
+import { Runner } from './runner.ts';
+
+/** The runs that a thread takes at a time, and after which a search reports its progress. */
+export const BATCH = 1024;
 
 /** What `explore` searches, and with which strategies. */
 export interface Search {
@@ -29,10 +29,7 @@ export interface Search {
   readonly stateOf?: (world: World) => number;
   /** Adds what happened in a run to the counts of its batch. */
   readonly count?: (world: World, tally: Record<string, number>) => void;
-  /**
-   * The seed of the run with this number. If given, a run depends only on that seed and not on
-   * `seed` or its number, except in the blocks of `Portfolio.blocks` and with `Portfolio.later`.
-   */
+  /** The seed of the run with this number. If given, a run depends on nothing else. */
   readonly runSeedOf?: (number: number) => number;
   /** A batch ends after this much work, but not before it has had a run of each shape. */
   readonly batchWork?: number;
@@ -45,7 +42,7 @@ export interface Search {
 interface NumberedRun {
   readonly run: number;
   readonly runSeed: number;
-  readonly arm: SearchStrategy;
+  readonly strategy: SearchStrategy;
   readonly played: Played;
 }
 
@@ -62,7 +59,7 @@ export interface Found {
   readonly run: number;
   /** The runs made up to this one, if the search has skipped numbers. Default: `run + 1`. */
   readonly runsMade?: number;
-  readonly arm: string;
+  readonly strategy: string;
   /** The run passed, and this is an attack from a wrong step of it. */
   readonly isAimed?: true;
   /** The seed that was passed to `makeWorld`, to recreate the world for a replay. */
@@ -82,11 +79,9 @@ export interface Found {
 export interface Exploration {
   readonly runs: number;
   readonly events: number;
-  /** The walks in light worlds. `runs` and `events` count only what the engine has performed. */
-  readonly walks?: number;
   /** The cost of the runs, in events of a protocol. */
   readonly work?: number;
-  readonly arms: ReadonlyMap<string, Account>;
+  readonly strategies: ReadonlyMap<string, Account>;
   /** Distinct abstract states in which runs ended. */
   readonly states: ReadonlySet<number>;
   /** For each of `states`: the number of the first run that ended in it. */
@@ -98,7 +93,7 @@ export interface Exploration {
   readonly found: Found | null;
 }
 
-/** When `explore` stops. Give at least one limit. `events` is checked at the end of each block. */
+/** When `explore` stops. Give at least one limit. `events` is checked at the end of each batch. */
 export interface Budget {
   readonly runs?: number;
   readonly events?: number;
@@ -117,17 +112,13 @@ export type IsWanted = (
   timeline?: RunTimeline,
 ) => boolean;
 
-/**
- * Performs the runs [from, to), and stops at a wanted failure. `from` must start a block, because a
- * strategy may learn from the earlier runs of its block.
- */
+/** Performs the runs [from, to), and stops at a wanted failure. */
 export function exploreBatch(
   search: Search,
   from: number,
   to: number,
   isWanted?: IsWanted,
 ): Exploration {
-  assert(from % BLOCK === 0, 'a batch begins where a block begins');
   return new Batches(search).explore(from, to, isWanted);
 }
 
@@ -137,17 +128,14 @@ type Running = Generator<void, Exploration, boolean>;
 /** A batch may be a single run, which must not pay for new initial worlds. */
 const batchesOf = new WeakMap<Search, Batches>();
 
-/**
- * An interruptible `exploreBatch`, for callers that handle signals or have a time limit. It may
- * begin within a block whose runs learn nothing from each other.
- */
+/** An interruptible `exploreBatch`, for callers that handle signals or have a time limit. */
 export function runBatch(search: Search, from: number, to: number, isWanted?: IsWanted): Running {
   const batches = batchesOf.get(search) ?? new Batches(search);
   batchesOf.set(search, batches);
   return batches.play(from, to, isWanted);
 }
 
-/** Runs blocks in order until a run fails or the budget is spent. */
+/** Runs batches in order until a run fails or the budget is spent. */
 export function explore(
   search: Search,
   budget: Budget,
@@ -158,7 +146,7 @@ export function explore(
   const batches = new Batches(search);
   let all = nothing();
   while (all.found === null && all.runs < runs && all.events < events) {
-    const next = batches.explore(all.runs, Math.min(all.runs + BLOCK, runs));
+    const next = batches.explore(all.runs, Math.min(all.runs + BATCH, runs));
     all = merge(all, next);
     const progress = { runs: all.runs, events: all.events, states: all.states.size };
     if (onProgress?.(progress) === false) break;
@@ -168,9 +156,9 @@ export function explore(
 
 /** Merges two parts of one search. The failing run with the lower number wins. */
 export function merge(one: Exploration, other: Exploration): Exploration {
-  const arms = new Map([...one.arms].map(([name, account]) => [name, { ...account }]));
-  for (const [name, { runs, events, hits }] of other.arms) {
-    const account = accountOf(arms, name);
+  const strategies = new Map([...one.strategies].map(([name, account]) => [name, { ...account }]));
+  for (const [name, { runs, events, hits }] of other.strategies) {
+    const account = accountOf(strategies, name);
     account.runs += runs;
     account.events += events;
     account.hits += hits;
@@ -187,9 +175,8 @@ export function merge(one: Exploration, other: Exploration): Exploration {
   return {
     runs: one.runs + other.runs,
     events: one.events + other.events,
-    walks: (one.walks ?? 0) + (other.walks ?? 0),
     work: (one.work ?? 0) + (other.work ?? 0),
-    arms,
+    strategies,
     states: new Set([...one.states, ...other.states]),
     firstRuns,
     probes,
@@ -204,30 +191,30 @@ export function worldOf({ makeWorld, scope, seed }: Search, { worldSeed }: Found
 }
 
 function nothing(): Exploration {
-  const [arms, states, probes] = [new Map(), new Set<number>(), new Map()];
-  return { runs: 0, events: 0, arms, states, probes, found: null };
+  const [strategies, states, probes] = [new Map(), new Set<number>(), new Map()];
+  return { runs: 0, events: 0, strategies, states, probes, found: null };
 }
 
-function accountOf(arms: Map<string, Account>, name: string): Account {
-  let account = arms.get(name);
+function accountOf(strategies: Map<string, Account>, name: string): Account {
+  let account = strategies.get(name);
   if (account === undefined) {
     account = { runs: 0, events: 0, hits: 0 };
-    arms.set(name, account);
+    strategies.set(name, account);
   }
   return account;
 }
 
-/** Runs blocks. Only the cached initial worlds carry over from one to the next. */
+/** Runs batches. Only the cached initial worlds carry over from one to the next. */
 class Batches {
   private readonly search: Search;
   private readonly seed: string;
-  private context: SearchContext;
+  private runner: Runner;
   private readonly probes: readonly Probe[];
 
   constructor(search: Search) {
     this.search = search;
     this.seed = search.runSeedOf === undefined ? search.seed : SHARED_SEED;
-    this.context = new SearchContext(search.makeWorld, search.scope, this.seed);
+    this.runner = new Runner(search, this.seed);
     this.probes = search.probes ?? defaultProbes;
   }
 
@@ -240,47 +227,34 @@ class Batches {
   }
 
   *play(from: number, to: number, isWanted: IsWanted = () => true): Running {
-    const arms = new Map<string, Account>();
+    const strategies = new Map<string, Account>();
     const firstRuns = new Map<number, number>();
     const probes = new Map(this.probes.map(({ id }) => [id, 0]));
     const tally: Record<string, number> = {};
-    let running = new Map<SearchStrategy, Runs>();
-    const allot = () => new Allotment(this.search.portfolio, this.seed);
-    let allotment = allot();
     const { batchWork = Infinity } = this.search;
     let events = 0;
     let work = 0;
-    let walks = 0;
     let number = from;
     let found: Found | null = null;
     for (; number < to && found === null; number++) {
       if (work >= batchWork && number - from >= SHAPE_CYCLE) break;
       if (number > from && !(yield)) break;
-      if (number % BLOCK === 0) [running, allotment] = [new Map(), allot()];
-      const runSeed = this.runSeedOf(number);
-      let arm = allotment.strategyOf(number, runSeed);
+      const runSeed = this.search.runSeedOf?.(number) ?? number;
+      const strategy = strategyOf(this.search.portfolio, runSeed, this.seed);
       let outcome: Played | null;
       try {
-        outcome = yield* performRun(this.runsOf(running, arm), runSeed);
+        outcome = yield* untilStopped(this.runner.inSlices(strategy, runSeed));
         if (outcome === null) break;
-        const scout = outcome.violation === null ? allotment.scoutOf(number) : undefined;
-        const scouted = scout && this.runsOf(running, scout).scout?.(runSeed);
-        walks += (outcome.light?.walks ?? 0) + (scouted?.light.walks ?? 0);
-        if (scout && scouted?.failure) {
-          arm = scout;
-          outcome = scouted.failure;
-        }
       } catch (error) {
         if (this.search.skipsRun?.(error, number) !== true) throw error;
         // The strategy has stopped halfway, and the initial worlds may hold the run's memory.
-        running = new Map();
-        this.context = new SearchContext(this.search.makeWorld, this.search.scope, this.seed);
+        this.runner = new Runner(this.search, this.seed);
         continue;
       }
-      const numbered = { run: number, runSeed, arm, played: outcome };
+      const numbered = { run: number, runSeed, strategy, played: outcome };
       const further = outcome.violation === null ? this.search.afterPass?.(numbered) : null;
       const eventsOfRun = outcome.events + (further?.events ?? 0);
-      const account = accountOf(arms, arm.name);
+      const account = accountOf(strategies, strategy.name);
       account.runs++;
       account.events += eventsOfRun;
       events += eventsOfRun;
@@ -290,10 +264,9 @@ class Batches {
       const isLast = isWanted(number, violation, ended.timeline);
       if (violation !== null) {
         account.hits++;
-        if (isLast) found = further?.found ?? recordRun(this.context, numbered, violation);
+        if (isLast) found = further?.found ?? recordRun(this.runner, numbered, violation);
       }
       const state = (this.search.stateOf ?? abstractState)(outcome.world);
-      allotment.learn(arm, state);
       if (!firstRuns.has(state)) firstRuns.set(state, number);
       this.search.count?.(outcome.world, tally);
       for (const probe of this.probes) {
@@ -303,48 +276,22 @@ class Batches {
     }
     const states = new Set(firstRuns.keys());
     const runs = number - from;
-    return { runs, events, walks, work, arms, states, firstRuns, probes, tally, found };
-  }
-
-  private runSeedOf(number: number): number {
-    return this.search.runSeedOf?.(number) ?? number;
-  }
-
-  private runsOf(running: Map<SearchStrategy, Runs>, arm: SearchStrategy): Runs {
-    let runs = running.get(arm);
-    if (runs === undefined) {
-      runs = beginBlock(arm, this.context);
-      running.set(arm, runs);
-    }
-    return runs;
+    return { runs, events, work, strategies, states, firstRuns, probes, tally, found };
   }
 }
 
 /** Repeats the failing run and records the names of its events. */
 export function recordRun(
-  context: SearchContext,
-  { run, runSeed, arm, played }: NumberedRun,
+  runner: Runner,
+  { run, runSeed, strategy, played }: NumberedRun,
   violation: Violation,
 ): Found {
-  const { worldSeed, tape, repeat } = played;
   const notes = new StepNotes();
-  let again: Violation | null;
-  if (repeat !== undefined) {
-    again = repeat((fresh) => notes.watch(fresh)).violation;
-  } else if (tape === undefined) {
-    // The run is independent of others, so it is the same when repeated alone.
-    const runs = beginRuns(arm, context);
-    again = runs.run(runSeed, (fresh) => notes.watch(fresh)).violation;
-  } else {
-    const world = context.make(worldSeed).fork(new TapeStrategy(tape));
-    notes.watch(world);
-    context.play(world);
-    again = world.violation ?? world.finish();
-  }
+  const again = runner.run(strategy, runSeed, (fresh) => notes.watch(fresh)).violation;
   if (again?.message !== violation.message) refuseMemory(played.world, [violation, again]);
   assert(again?.message === violation.message, 'a run fails the same when it is recorded');
-  const { faultFreeFrom, timeline } = played;
-  const found = { run, arm: arm.name, worldSeed, violation, steps: notes.steps };
+  const { worldSeed, faultFreeFrom, timeline } = played;
+  const found = { run, strategy: strategy.name, worldSeed, violation, steps: notes.steps };
   const faultFree = faultFreeFrom === undefined ? {} : { faultFreeFrom };
   return { ...found, atEnd: notes.isOver, ...faultFree, ...(timeline && { timeline }) };
 }
@@ -353,15 +300,13 @@ export function recordRun(
 const LIGHT_STEPS_PER_EVENT = 4;
 
 /** A run may have played several worlds, or part of one. All its events cost as in the last. */
-function workIn({ events, world, light }: Played): number {
+function workIn({ events, world, lightSteps = 0 }: Played): number {
   const inEngine = (Math.max(1, events) * workOf(world)) / Math.max(1, world.counters.events);
-  return Math.ceil(inEngine + (light?.steps ?? 0) / LIGHT_STEPS_PER_EVENT);
+  return Math.ceil(inEngine + lightSteps / LIGHT_STEPS_PER_EVENT);
 }
 
 /** Null when the caller ends a long run early. */
-function* performRun(runs: Runs, number: number): Generator<void, Played | null, boolean> {
-  if (runs.inSlices === undefined) return runs.run(number);
-  const slices = runs.inSlices(number);
+function* untilStopped(slices: Generator<void, Played>): Generator<void, Played | null, boolean> {
   for (;;) {
     const { done, value } = slices.next();
     if (done === true) return value;

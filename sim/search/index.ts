@@ -2,38 +2,30 @@
 export { abstractState } from './abstract.ts';
 export { forever, SearchContext, SHARED_SEED } from './search-strategy.ts';
 export type { SearchStrategy, MakeWorld, Played, Runs, RunTimeline } from './search-strategy.ts';
-export { needsMoreThanSeed } from './allotment.ts';
-export { Allotment, FIXED_RUNS, SCOUT_EVERY, strategiesOfSeed, strategyOf } from './allotment.ts';
 export { furtherRuns, runsWithFault, runsWithProgressCheck, wholeRuns, type Aim } from './aims.ts';
 export { attack } from './attack/index.ts';
 export { ScopedBounds } from './bounds.ts';
 export { Rng, entryAt } from './rng.ts';
-export { explore, exploreBatch, merge, recordRun, runBatch, worldOf } from './explore.ts';
+export { BATCH, explore, exploreBatch, merge, recordRun, runBatch, worldOf } from './explore.ts';
 export type { Account, Budget, Exploration, Found, IsWanted, Search } from './explore.ts';
 export {
-  arms,
-  BLOCK,
   defaultPortfolio,
   only,
   portfolioFor,
+  strategies,
   strategiesIgnoringModel,
+  strategyOf,
 } from './portfolio.ts';
 export type { Portfolio } from './portfolio.ts';
-export type { AboutWorld } from './traits.ts';
-export { quorums, randomWalk } from './strategies/untimed.ts';
+export type { Traits } from './traits.ts';
 export { defaultProbes, type Probe } from './probes.ts';
-export { StepNotes, TapeStrategy } from './record.ts';
+export { StepNotes } from './record.ts';
 export { defaultScope, faultless, scopeFor, type Scope } from './scope.ts';
-export { CrashPoints } from './strategies/crash-points.ts';
 export { crashes } from './strategies/crashes.ts';
-export { Follow } from './strategies/follow.ts';
-export { livenessStrategy } from './strategies/stalls.ts';
-export { Pct } from './strategies/pct.ts';
-export { Pos } from './strategies/pos.ts';
-export { Quorums } from './strategies/quorums.ts';
-export { RandomWalk } from './strategies/random-walk.ts';
-export { Rounds } from './strategies/rounds.ts';
-export { StaleLeader, staleLeader } from './strategies/stale-leader.ts';
+export { stalls } from './strategies/stalls.ts';
+export { Pct, pct } from './strategies/pct.ts';
+export { RandomWalk, randomWalk } from './strategies/random-walk.ts';
+export { StaleLeader } from './strategies/stale-leader.ts';
 export { swarm, SWARM_US, swarmPlan } from './strategies/swarm.ts';
 export { ordinaryWeights, weighted, weightsOf } from './weights.ts';
 export { concludeGiven, type FaultTimes } from './strategies/given-run.ts';
@@ -49,7 +41,7 @@ export {
   firstSeedNear,
   SHAPE_CYCLE,
 } from './shapes.ts';
-export { beginRuns } from './class-runs.ts';
-export { beginProbedRuns } from './block-runs.ts';
+export { Runner } from './runner.ts';
+export { ownKindsIn } from './strategies/extra-faults.ts';
 export { LINEARIZABLE } from './read-probe/index.ts';
 export { LONG_OUTAGE_US } from './strategies/outage.ts';

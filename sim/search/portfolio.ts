@@ -1,159 +1,182 @@
-/**
- * The default search. No strategy is best everywhere, so each run's number selects one at random,
- * and some later blocks go entirely to strategies that learn. For protocols, `allotment.ts`
- * then moves runs between strategies.
- */
-import type { SearchStrategy } from './search-strategy.ts';
-import { adversary, seededAdversary } from './adversary/index.ts';
+/** The list of strategies. None is best everywhere, so the seed of each run draws one. */
+import { finish, mix, mixString } from '../engine/index.ts';
+import { adversary } from './adversary/index.ts';
 import { attack } from './attack/index.ts';
 import { futures } from './futures/index.ts';
-import { walks } from './light/index.ts';
+import { phases } from './phases/index.ts';
+import { reigns } from './reigns/index.ts';
+import { entryAt } from './rng.ts';
+import { SHARED_SEED, type SearchStrategy } from './search-strategy.ts';
+import { isPaced } from './shapes.ts';
 import { aimed } from './strategies/aimed.ts';
 import { byzantineProgress } from './strategies/byzantine-progress.ts';
 import { crashes } from './strategies/crashes.ts';
-import { crashPoints } from './strategies/crash-points.ts';
-import { extraFaults, ownKindsIn } from './strategies/extra-faults.ts';
+import { extraFaults } from './strategies/extra-faults.ts';
 import { leaderChanges } from './strategies/leader-changes.ts';
+import { mildFirst } from './strategies/mild-first.ts';
 import { outage } from './strategies/outage.ts';
-import { paced } from './strategies/paced.ts';
-import { phases, restarts } from './phases/index.ts';
-import { reigns } from './reigns/index.ts';
-import { staleLeader } from './strategies/stale-leader.ts';
-import { liveness, phasesLiveness, stalls } from './strategies/stalls.ts';
+import { mildRuns, paced } from './strategies/paced.ts';
+import { pct } from './strategies/pct.ts';
+import { randomWalk } from './strategies/random-walk.ts';
+import { stalls } from './strategies/stalls.ts';
 import { swarm } from './strategies/swarm.ts';
 import { takeover } from './strategies/takeover.ts';
 import { timelines } from './strategies/timelines.ts';
-import { follow, pct, pos, quorums, randomWalk, rounds, swarmWalks } from './strategies/untimed.ts';
-import { rowsFor } from './table.ts';
-import type { AboutWorld } from './traits.ts';
-import { seededTurns, turns } from './turns/index.ts';
+import { allowsUntimedRuns, type Traits } from './traits.ts';
+import { turns } from './turns/index.ts';
 
-/** Runs in a block: the unit of learning, and of work that is handed to a worker. */
-export const BLOCK = 1024;
-
-/** Assigns a strategy to each run. */
-export interface Portfolio {
-  readonly name: string;
-  /** The weighted strategies for the runs of an ordinary block. */
-  readonly arms: readonly { readonly arm: SearchStrategy; readonly weight: number }[];
-  /**
-   * If set, these strategies join `arms` after the first 256 runs, and from then on a strategy that
-   * reaches few new states in a block loses runs of that block to the others. An entry with
-   * `every` gets one run in that many without a draw, and so leaves all other runs as they are.
-   */
-  readonly later?: readonly (Portfolio['arms'][number] & { readonly every?: number })[];
-  /** A strategy that gets the runs with certain seeds. Its weight says about how many they are. */
-  readonly bySeed?: Portfolio['arms'][number] & { readonly takes: (runSeed: number) => boolean };
-  /** It gets the first run of a search, and an extra run with the first value of a property. */
-  readonly firstRun?: SearchStrategy;
-  /** It looks for a failure with the seed of a run that has passed, and then takes its place. */
-  readonly scout?: SearchStrategy;
-  /** Strategies that get every `every`th block from block `first` on. The first match wins. */
-  readonly blocks: readonly {
-    readonly arm: SearchStrategy;
-    readonly first: number;
-    readonly every: number;
-  }[];
+/** A strategy's part of the runs. */
+export interface Share {
+  readonly strategy: SearchStrategy;
+  /** Its weight in the draw, as a whole number. */
+  readonly weight: number;
+  /** The seeds that it gets without a draw, so that even a short search has some. */
+  readonly claims?: (runSeed: number) => boolean;
 }
 
-/** The mix of search strategies for a world about which nothing is known. */
-export const defaultPortfolio: Portfolio = {
-  name: 'portfolio',
-  arms: [
-    { arm: randomWalk, weight: 100 },
-    { arm: rounds, weight: 20 },
-    { arm: follow, weight: 50 },
-    { arm: quorums, weight: 100 },
-    { arm: swarmWalks, weight: 10 },
-    { arm: pct, weight: 10 },
-    { arm: pos, weight: 9 },
-    { arm: swarm, weight: 1 },
-  ],
-  blocks: [],
-};
+/** A mix of strategies. */
+export interface Portfolio {
+  readonly name: string;
+  readonly shares: readonly Share[];
+}
+
+/**
+ * Every strategy, with its share of this test's runs. A weight counts runs, so it is low where a
+ * run is long. test/bench/README.md names the bug that keeps each strategy.
+ */
+function sharesOf(test: Traits): Share[] {
+  const { faults, mayLie, leansOnClocks, promisesProgress, needsWholePhase, hasClients } = test;
+  const { runsPrograms, runsClasses, runsRaft } = test;
+  const hasModel = faults !== undefined;
+  const isUntimed = allowsUntimedRuns(test);
+  const ofProtocol = isUntimed && !runsPrograms;
+  const ofPrograms = isUntimed && runsPrograms;
+  // Programs report roles only as a Raft.
+  const showsRoles = ofProtocol || (ofPrograms && (runsRaft || mayLie));
+  const decidesDespiteLies = mayLie && test.toleratesLies && promisesProgress;
+  const checksProgress = promisesProgress && (!mayLie || needsWholePhase);
+  // Only a timed run outlasts faults that a check of progress cannot end.
+  const awaitsWholePhase = isUntimed && needsWholePhase && (hasModel || !promisesProgress);
+  return [
+    share(phases, [showsRoles, 700]),
+    share(
+      randomWalk,
+      [ofProtocol && test.hasOnlyCommands, 700],
+      [ofPrograms, 260],
+      [ofProtocol, 100],
+    ),
+    share(pct, [ofPrograms, 20]),
+    share(
+      stalls,
+      [showsRoles && checksProgress, 350],
+      [showsRoles && decidesDespiteLies, 100],
+      [ofPrograms && checksProgress, 20],
+    ),
+    share(takeover, [isUntimed && leansOnClocks, 1500], [ofProtocol && test.mayServeStale, 100]),
+    share(
+      attack,
+      [ofProtocol && mayLie, runsClasses ? 1800 : 900],
+      [ofProtocol && test.toleratesLies, 200],
+    ),
+    share(adversary, [ofProtocol && mayLie && !runsClasses, hasClients ? 300 : 900]),
+    share(byzantineProgress, [isUntimed && decidesDespiteLies, 16]),
+    share(turns, [ofProtocol && (mayLie || !runsClasses), hasClients ? 20 : 200]),
+    share(reigns, [ofProtocol && runsClasses && !mayLie, 200]),
+    // It keeps many worlds, and those of a class are too costly to copy.
+    share(futures, [ofProtocol && leansOnClocks && !mayLie && !runsClasses && !hasModel, 700]),
+    share(outage, [ofProtocol && test.hasTotalOutages && !mayLie, 60]),
+    // Only timed runs give programs clock jumps, disk faults and an end.
+    share(swarm, [ofPrograms, 30], [ofProtocol, 4]),
+    share(crashes, [test.assumesSynchrony, 20]),
+    share(extraFaults, [test.hasExtraFaults, isUntimed ? 200 : 4]),
+    share(aimed, [hasModel, 15], [ofPrograms, 60]),
+    {
+      ...share(
+        timelines,
+        [awaitsWholePhase, 70],
+        [hasModel, 5],
+        [ofPrograms, 20],
+        [ofProtocol && test.isLong, 1],
+      ),
+      ...(isUntimed && !hasModel && test.hasFinalReads && { claims: (seed) => seed % 4 === 0 }),
+    },
+    share(
+      leaderChanges,
+      [runsRaft && (faults?.partition ?? faults?.crash) !== undefined, 10],
+      [runsRaft && ofPrograms, 60],
+    ),
+    {
+      ...share(paced),
+      ...(hasModel &&
+        runsPrograms &&
+        !runsRaft && { claims: (seed) => isPaced(seed, test.variesShape === true) }),
+    },
+  ];
+}
+
+/** The weight is that of the first case that holds, or else 0. */
+function share(
+  strategy: SearchStrategy,
+  ...cases: readonly (readonly [holds: boolean | undefined, weight: number])[]
+): Share {
+  return { strategy, weight: cases.find(([holds]) => holds)?.[1] ?? 0 };
+}
+
+/** All that `--strategy` accepts. */
+export const strategies: readonly SearchStrategy[] = sharesOf({}).map(({ strategy }) => strategy);
 
 /** These inject faults of their own choice, so no fault model can limit them. */
 export const strategiesIgnoringModel: readonly SearchStrategy[] = [
   swarm,
   crashes,
   stalls,
-  liveness,
-  phasesLiveness,
   byzantineProgress,
   attack,
   reigns,
   outage,
 ];
 
-/** The other strategies keep their shares among themselves. */
-const RUNS_PER_EXTRA_RUN = 5;
+/** Programs have their mild runs whichever strategy gets those seeds. */
+const WITH_MILD_RUNS = new Map<SearchStrategy, SearchStrategy>(
+  [aimed, timelines].map((strategy) => [strategy, mildFirst(mildRuns, strategy)]),
+);
 
-/** Adapts the default portfolio to a world. Any other portfolio is returned unchanged. */
-export function portfolioFor(portfolio: Portfolio, about: AboutWorld): Portfolio {
-  if (portfolio !== defaultPortfolio) return portfolio;
-  const barred = about.faults === undefined ? [] : strategiesIgnoringModel;
-  const rows = rowsFor(about).filter(({ arm }) => !barred.includes(arm));
-  const first: Portfolio['arms'][number][] = [];
-  const later: NonNullable<Portfolio['later']>[number][] = [];
-  const blocks: Portfolio['blocks'][number][] = [];
-  let bySeed: Portfolio['bySeed'];
-  let scout: Portfolio['scout'];
-  let firstRun: Portfolio['firstRun'];
-  for (const row of rows) {
-    const { arm } = row;
-    if ('blocks' in row) blocks.push({ arm, ...row.blocks });
-    else if ('scouts' in row) scout = arm;
-    else if ('firstRun' in row) firstRun = arm;
-    else if ('laterEvery' in row) later.push({ arm, weight: 0, every: row.laterEvery });
-    else if ('later' in row) later.push({ arm, weight: row.later });
-    else if ('seeds' in row) bySeed = { arm, weight: row.weight, takes: row.seeds(about) };
-    else first.push({ arm, weight: row.weight });
-  }
-  if (ownKindsIn(about).length > 0) {
-    const weight = first.reduce((sum, one) => sum + one.weight, bySeed?.weight ?? 0);
-    first.push({ arm: extraFaults, weight: Math.ceil(weight / RUNS_PER_EXTRA_RUN) });
-  }
-  return {
-    name: portfolio.name,
-    arms: first,
-    ...(scout && { scout }),
-    ...(firstRun && { firstRun }),
-    ...(bySeed && { bySeed }),
-    ...(later.length > 0 && { later }),
-    blocks,
-  };
+function suiting(test: Traits): Portfolio {
+  const barred = test.faults === undefined ? [] : strategiesIgnoringModel;
+  const shares = sharesOf(test).filter(
+    ({ strategy, weight, claims }) => (weight > 0 || claims) && !barred.includes(strategy),
+  );
+  const hasMildRuns = test.faults?.delay && shares.some(({ strategy }) => strategy === paced);
+  const withMildRuns = (one: Share): Share => ({
+    ...one,
+    strategy: WITH_MILD_RUNS.get(one.strategy) ?? one.strategy,
+  });
+  return { name: 'portfolio', shares: hasMildRuns ? shares.map(withMildRuns) : shares };
 }
 
-/** All that `--strategy` accepts, whether or not the table has a row for it. */
-export const arms: readonly SearchStrategy[] = [
-  ...defaultPortfolio.arms.map(({ arm }) => arm),
-  byzantineProgress,
-  staleLeader,
-  crashes,
-  crashPoints,
-  liveness,
-  phases,
-  phasesLiveness,
-  timelines,
-  aimed,
-  leaderChanges,
-  restarts,
-  takeover,
-  paced,
-  attack,
-  turns,
-  seededTurns,
-  reigns,
-  futures,
-  outage,
-  walks,
-  adversary,
-  seededAdversary,
-  stalls,
-  extraFaults,
-];
+/** The mix of strategies for a protocol about which nothing is known. */
+export const defaultPortfolio: Portfolio = suiting({});
+
+/** Adapts the default portfolio to a test. Any other portfolio is returned unchanged. */
+export function portfolioFor(portfolio: Portfolio, test: Traits): Portfolio {
+  return portfolio === defaultPortfolio ? suiting(test) : portfolio;
+}
 
 /** A portfolio that uses one strategy for all runs. */
-export function only(arm: SearchStrategy): Portfolio {
-  return { name: arm.name, arms: [{ arm, weight: 1 }], blocks: [] };
+export function only(strategy: SearchStrategy): Portfolio {
+  return { name: strategy.name, shares: [{ strategy, weight: 1 }] };
+}
+
+/** The strategy of a run. `seed` is that of its `SearchContext`. */
+export function strategyOf(
+  { shares }: Portfolio,
+  runSeed: number,
+  seed = SHARED_SEED,
+): SearchStrategy {
+  const claimed = shares.find(({ claims }) => claims?.(runSeed));
+  if (claimed !== undefined) return claimed.strategy;
+  const weights = shares.map(({ weight }) => weight);
+  const sum = weights.reduce((total, weight) => total + weight, 0);
+  const ticket = (finish(mix(mixString(0x61726d, seed), runSeed)) >>> 0) % sum;
+  return (shares[entryAt(weights, ticket)] as Share).strategy;
 }

@@ -1,6 +1,6 @@
 /** A run recorded by the names of its events, so that it can be replayed, shrunk and explained. */
-import { EventKind, eventIdentity, valueOf } from '../engine/index.ts';
-import type { FaultAction, Observer, PendingEvent, Strategy, World } from '../engine/index.ts';
+import { EventKind, eventIdentity } from '../engine/index.ts';
+import type { FaultAction, Observer, PendingEvent, World } from '../engine/index.ts';
 import { countOlderTwins, withFaultsGoingOn, type Step } from '../trace/index.ts';
 
 /** Records the name of each event of a world. */
@@ -50,26 +50,5 @@ export class StepNotes implements Observer {
       this.faultsEnd = null;
       steps[faultsEnd] = withFaultsGoingOn(steps[faultsEnd] as Step);
     }
-  }
-}
-
-/** Replays recorded choices, then ends the run. */
-export class TapeStrategy implements Strategy {
-  readonly name = 'tape';
-  readonly order = 'untimed';
-  readonly draw = valueOf;
-  private readonly tape: ArrayLike<number>;
-  private next = 0;
-
-  constructor(tape: ArrayLike<number>) {
-    this.tape = tape;
-  }
-
-  begin(): void {
-    this.next = 0;
-  }
-
-  choose(): number {
-    return this.next < this.tape.length ? (this.tape[this.next++] as number) : -1;
   }
 }

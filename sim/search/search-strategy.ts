@@ -37,30 +37,14 @@ export interface Played {
   readonly world: World;
   /** The seed that was passed to `makeWorld`. */
   readonly worldSeed: string;
-  /** All choices from the first event on, for a run that began in a fork of another run. */
-  readonly tape?: readonly number[];
-  /** Plays such a run again from its first event, if it has no `tape`. */
-  readonly repeat?: (watch: Watch) => Played;
   /** The number of events after which all faults ended and the run continued in timed order. */
   readonly faultFreeFrom?: number;
   /** Set if the world seed and this timeline are enough to reproduce the run. */
   readonly timeline?: RunTimeline;
   /** A node that a later check of progress should leave dead. */
   readonly victim?: number | undefined;
-  /** What the strategy did in light worlds to plan this run. */
-  readonly light?: LightWork;
-}
-
-/** Walks in light worlds, and their steps. They are no evidence that a test has tested anything. */
-interface LightWork {
-  readonly walks: number;
-  readonly steps: number;
-}
-
-export interface Scouted {
-  readonly light: LightWork;
-  /** The run in which the engine has confirmed a violation, if any. */
-  readonly failure: Played | null;
+  /** The steps in light worlds that have planned this run. */
+  readonly lightSteps?: number;
 }
 
 /** Sees the world of a run before it begins. */
@@ -70,17 +54,15 @@ export interface SearchStrategy {
   readonly name: string;
   /** The paper that it comes from, or a short description. */
   readonly source: string;
-  /** Starts a block of runs. Later runs of the block may learn from earlier ones. */
+  /** Prepares the runs of one test. They pass nothing to each other. */
   begin(context: SearchContext): Runs;
 }
 
 export interface Runs {
-  /** A run is determined by its number and the earlier runs of its block. */
+  /** `number` is the seed of the run, and determines it. */
   run(number: number, watch?: Watch): Played;
   /** Like `run`, but yields regularly, so that a long run can be abandoned. */
   inSlices?(number: number, watch?: Watch): Generator<void, Played, void>;
-  /** Finds what `run` finds, but otherwise leaves the engine out. Null if it skips this seed. */
-  scout?(number: number): Scouted | null;
 }
 
 /** The number of initial worlds, each with its own seed, that are cached for forking. */
@@ -217,33 +199,21 @@ export function finishRun(
   return { events, violation, world, worldSeed: context.worldSeedOf(number) };
 }
 
-/** Wraps an untimed `Strategy`. Its runs are independent, and each goes to the horizon. */
-export function untimedStrategy(
-  name: string,
-  source: string,
-  create: (seed: number, context: SearchContext) => Strategy,
-  end: (
-    context: SearchContext,
-    number: number,
-    world: World,
-    events: number,
-    watch?: Watch,
-  ) => Played = finishRun,
-): SearchStrategy {
+/** Runs in which an untimed `Strategy` picks each event, up to the horizon. */
+export function untimedRuns(
+  context: SearchContext,
+  create: (seed: number) => Strategy,
+  end: (...ended: [...Parameters<typeof finishRun>, watch?: Watch]) => Played = finishRun,
+): Runs {
   return {
-    name,
-    source,
-    begin: (context) => ({
-      run(number, watch) {
-        const seed = context.seedOf(number);
-        const strategy = create(seed, context);
-        const world = context.copy(number, strategy);
-        watch?.(world);
-        setConditions(world, new Rng(~seed), context.scope);
-        const { events } = context.play(world);
-        return end(context, number, world, events, watch);
-      },
-    }),
+    run(number, watch) {
+      const seed = context.seedOf(number);
+      const world = context.copy(number, create(seed));
+      watch?.(world);
+      setConditions(world, new Rng(~seed), context.scope);
+      const { events } = context.play(world);
+      return end(context, number, world, events, watch);
+    },
   };
 }
 

@@ -1,21 +1,19 @@
-/** What the table of strategies may ask about a world. */
-import type { ExtraFault, FaultModel } from '../faults/index.ts';
+/** What the list of strategies may ask about a test. */
+import type { FaultModel } from '../faults/index.ts';
 
-/** The properties of a world that determine its portfolio. */
-export interface AboutWorld {
-  readonly mayLie: boolean;
+/** The facts about a test that decide which strategies suit it. Each is false by default. */
+export interface Traits {
+  readonly mayLie?: boolean;
   /** Its invariants about progress hold whatever the Byzantine nodes do. */
   readonly toleratesLies?: boolean;
   /** Safety depends on clocks, as with leases. */
-  readonly leansOnClocks: boolean;
-  /** Writes are not durable immediately. */
-  readonly writesTakeTime: boolean;
+  readonly leansOnClocks?: boolean;
   /** Bounded liveness is among its invariants. */
-  readonly promisesProgress: boolean;
+  readonly promisesProgress?: boolean;
   /** A liveness invariant needs the whole fault-free phase, which only some strategies give. */
   readonly needsWholePhase?: boolean;
   /** Its protocol treats silence as a crash. */
-  readonly assumesSynchrony: boolean;
+  readonly assumesSynchrony?: boolean;
   /** Its nodes are ordinary programs, which read clocks and may be paused. */
   readonly runsPrograms?: boolean;
   /** Its nodes are classes. */
@@ -35,50 +33,22 @@ export interface AboutWorld {
   readonly isLong?: boolean;
   /** Its requirement is checked only at the end of a whole timed run. */
   readonly hasFinalReads?: boolean;
-  /** It gets outages of all nodes: by default, or because the test has asked for them. */
-  readonly totalOutages?: 'default' | 'asked' | undefined;
-  /** The kinds that it asks for besides. */
-  readonly extraFaults?: readonly ExtraFault[];
+  /** It must survive outages of all nodes. */
+  readonly hasTotalOutages?: boolean;
+  /** It asks for kinds of faults that only `extra-faults` injects. */
+  readonly hasExtraFaults?: boolean;
   /** The faults that the user allows. Default: the fully asynchronous model. */
   readonly faults?: FaultModel;
 }
 
-/** The conditions in the rows of the table. */
-export const TRAITS = {
-  clients: (world) => world.hasClients,
-  byzantine: (world) => world.mayLie,
-  toleratesLies: (world) => world.toleratesLies,
-  leases: (world) => world.leansOnClocks,
-  staleReads: (world) => world.mayServeStale,
-  slowWrites: (world) => world.writesTakeTime,
-  finalReads: (world) => world.hasFinalReads,
-  totalOutages: (world) => world.totalOutages !== undefined,
-  askedOutages: (world) => world.totalOutages === 'asked',
-  longRuns: (world) => world.isLong,
-  programs: (world) => world.runsPrograms,
-  classes: (world) => world.runsClasses,
-  /** A fault model bars `attack`, so the adversary then takes its place. */
-  classesWithoutModel: (world) => world.runsClasses && world.faults === undefined,
-  onlyCommands: (world) => world.hasOnlyCommands,
-  raft: (world) => world.runsRaft,
-  progress: (world) => world.promisesProgress,
-  wholePhase: (world) => world.needsWholePhase,
-  /** Ordinary runs may end in a liveness check. With lies, `byzantine-progress` does that. */
-  livenessChecks: (world) => world.promisesProgress && (!world.mayLie || world.needsWholePhase),
-  faultModel: ({ faults }) => faults !== undefined,
-  leaderMayFail: ({ faults }) => (faults?.partition ?? faults?.crash) !== undefined,
-  untimedRuns: allowsUntimedRuns,
-} satisfies Record<string, (world: AboutWorld) => boolean | undefined>;
-
-export type Trait = keyof typeof TRAITS;
-
 /**
- * An untimed run delays any event. A fault model allows that only for a protocol whose nodes may
+ * Whether a run may delay any event. A fault model allows that only for a protocol whose nodes may
  * lie, or may be paused at times that no timeline fixes.
  */
-function allowsUntimedRuns(world: AboutWorld): boolean {
-  if (world.faults === undefined) return true;
-  if (world.runsPrograms === true) return false;
-  const hasFixedTimes = world.hasTimeline === true || world.hasFinalReads === true;
-  return world.mayLie || (world.faults.pause !== undefined && !hasFixedTimes);
+export function allowsUntimedRuns(test: Traits): boolean {
+  if (test.assumesSynchrony === true) return false;
+  if (test.faults === undefined) return true;
+  if (test.runsPrograms === true) return false;
+  const hasFixedTimes = test.hasTimeline === true || test.hasFinalReads === true;
+  return test.mayLie === true || (test.faults.pause !== undefined && !hasFixedTimes);
 }

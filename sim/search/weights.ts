@@ -70,3 +70,18 @@ export function weighted({ ends }: Enabled, weights: Weights, rng: Rng): number 
   }
   return -1;
 }
+
+/** 10^(-0.6), 10^(-0.4), …, 10^(0.6), in thousandths. */
+const SCALES: readonly number[] = [251, 398, 631, 1000, 1585, 2512, 3981];
+
+/** The probability that a run omits a class of faults, in parts per million. */
+const OMITTED_PPM = 250_000;
+
+/** Random weights for one run, near the given ones. An omitted class leaves room for the others. */
+export function swarmWeights(weights: Weights, rng: Rng): Weights {
+  return weights.map((weight, choiceClass) => {
+    const isOmitted = rng.happens(OMITTED_PPM) && choiceClass >= ChoiceClass.crash;
+    const scale = rng.among(SCALES);
+    return isOmitted || weight === 0 ? 0 : Math.max(1, Math.round((10 * weight * scale) / 1000));
+  });
+}

@@ -2,7 +2,7 @@
 import { catalogue } from '../../sim/load/registry/index.ts';
 import { openScenario } from '../../sim/load/run/index.ts';
 import { searchOf } from '../../sim/pipeline/index.ts';
-import { BLOCK, exploreBatch, type Search } from '../../sim/search/index.ts';
+import { BATCH, exploreBatch, type Search } from '../../sim/search/index.ts';
 
 /** The two searches take turns, so that a change in the machine's load affects both. */
 const TURNS = 20;
@@ -29,11 +29,11 @@ export async function ownModuleBench(): Promise<object> {
   const builtIn = await opened('raft');
   const own = await opened('./raft-module.ts');
   // V8 compiles the shared code again once it has seen both, so both warm up twice.
-  for (const { search } of [builtIn, own, builtIn, own]) exploreBatch(search, 0, BLOCK);
+  for (const { search } of [builtIn, own, builtIn, own]) exploreBatch(search, 0, BATCH);
   for (let turn = 0; turn < TURNS; turn++) {
     for (const measured of turn % 2 === 0 ? [own, builtIn] : [builtIn, own]) {
       const before = process.cpuUsage();
-      measured.events += exploreBatch(measured.search, 0, BLOCK / 4).events;
+      measured.events += exploreBatch(measured.search, 0, BATCH / 4).events;
       const { user, system } = process.cpuUsage(before);
       measured.processorUs += user + system;
     }

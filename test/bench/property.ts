@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { searchOf } from '../../sim/pipeline/index.ts';
 import { schedules } from '../../sim/frontends/property/index.ts';
 import { subject } from '../../sim/load/run/subject.ts';
-import { SearchContext, strategiesOfSeed } from '../../sim/search/index.ts';
+import { Runner, strategyOf } from '../../sim/search/index.ts';
 
 const RUNS = 2048;
 const ROUNDS = 7;
@@ -18,13 +18,11 @@ const raft = subject({
 /** The baseline: the same strategies, run in turn without fast-check. */
 function bare(round: number): void {
   const search = searchOf(raft, { seed: 'property' });
-  const context = new SearchContext(search.makeWorld, search.scope, search.seed);
+  const runner = new Runner(search);
   for (let i = 0; i < RUNS; i++) {
     const number = round * RUNS + i;
-    for (const strategy of strategiesOfSeed(search.portfolio, search.seed, number)) {
-      const { violation } = strategy.begin(context).run(number);
-      if (violation !== null) throw new Error(violation.message);
-    }
+    const { violation } = runner.run(strategyOf(search.portfolio, number), number);
+    if (violation !== null) throw new Error(violation.message);
   }
 }
 

@@ -5,7 +5,7 @@ import { availableParallelism } from 'node:os';
 import { promisify } from 'node:util';
 import { searchOf } from '../../sim/pipeline/index.ts';
 import { subject } from '../../sim/load/run/index.ts';
-import { BLOCK, exploreBatch } from '../../sim/search/index.ts';
+import { BATCH, exploreBatch } from '../../sim/search/index.ts';
 import { inOrder, type Task } from '../../sim/support/threads/index.ts';
 import { BUILT, costOf } from './process.ts';
 
@@ -29,7 +29,7 @@ export const task: Task<null, number> = {
   module: 'test/bench/scaling.ts',
   open() {
     const search = searchOf(subject(readFileSync(CLEAN, 'utf8')), { seed: '1' });
-    return () => exploreBatch(search, BLOCK, BLOCK + PART).runs;
+    return () => exploreBatch(search, BATCH, BATCH + PART).runs;
   },
 };
 

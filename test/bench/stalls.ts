@@ -53,7 +53,7 @@ function fromWitness(mutant: MutantEntry, seed: string): boolean {
   const { invariants: named } = subjectWith(mutant).scenario;
   const stuck = subject({ ...script, invariants: named, schedule: schedule.slice(0, -1) } as never);
   const { found } = explore(searchFor({ subject: stuck, seed }), { runs: RUNS_FROM_WITNESS });
-  console.error(mutant.id, found === null ? 'missed' : `run ${found.run + 1} (${found.arm})`);
+  console.error(mutant.id, found === null ? 'missed' : `run ${found.run + 1} (${found.strategy})`);
   return found !== null;
 }
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { run, timed, World } from '../../sim/engine/index.ts';
 import { searchOf } from '../../sim/pipeline/index.ts';
 import { subject as subjectOf, type Subject } from '../../sim/load/run/index.ts';
-import { BLOCK, exploreBatch } from '../../sim/search/index.ts';
+import { BATCH, exploreBatch } from '../../sim/search/index.ts';
 import * as lock from '../examples/lock.ts';
 import { cleanProtocol } from '../helpers/clean-protocols.ts';
 import { BUILT, costOf } from './process.ts';
@@ -36,11 +36,11 @@ function timedRuns(subject: Subject): number {
 /** Both are measured warm: the timed runs on their repetition, the search after its first block. */
 function rates(subject: Subject): object {
   const search = searchOf(subject, { seed: '1' });
-  exploreBatch(search, 0, BLOCK);
+  exploreBatch(search, 0, BATCH);
   timedRuns(subject);
   return {
     timed: rate(() => timedRuns(subject)),
-    search: rate(() => exploreBatch(search, BLOCK, 3 * BLOCK).events),
+    search: rate(() => exploreBatch(search, BATCH, 3 * BATCH).events),
   };
 }
 

@@ -33,17 +33,11 @@ test.each([2, 3, 4])('jobs and findings are the same when jobs end in order %i',
   expect(summary.total.runs).toBe(1000);
 });
 
-test('scenarios and strategies that reach new states get more runs, and none starves', () => {
+test('scenarios that reach new states get more runs, and none starves', () => {
   const [faulty, sound] = whole.summary.scenarios.values();
-  const pairs = [
-    [faulty, sound],
-    [faulty?.arms.get('lucky'), faulty?.arms.get('dull')],
-  ];
-  for (const [more, fewer] of pairs) {
-    const times = (more?.runs ?? 0) / (fewer?.runs ?? 0);
-    expect(times).toBeGreaterThan(1.3);
-    expect(times).toBeLessThanOrEqual(4);
-  }
+  const times = (faulty?.runs ?? 0) / (sound?.runs ?? 0);
+  expect(times).toBeGreaterThan(1.3);
+  expect(times).toBeLessThanOrEqual(4);
 });
 
 test('many failures are one finding, with the shortest of the few that are shrunk', async () => {

@@ -11,10 +11,16 @@ import { digest, idOf, type BatchResult } from '../../sim/frontends/campaign/rec
 import { Rng } from '../../sim/search/index.ts';
 
 export function fakeCampaign(store: string, changes: Partial<Manifest> = {}): Campaign {
-  const arms = ['dull', 'lucky'].map((name) => ({ name, weight: 1, runEvents: 100 }));
+  const arms = [{ name: 'portfolio' }];
   const targets = ['faulty.yaml', 'sound.yaml'].map((file) => {
     const about = { file, name: file, code: 'code', expectsViolation: false, bounds: 'none' };
-    return { ...about, batchEvents: 1000, arms, probes: [{ id: 'rare', title: 'it is rare' }] };
+    return {
+      ...about,
+      batchEvents: 1000,
+      runEvents: 100,
+      arms,
+      probes: [{ id: 'rare', title: 'it is rare' }],
+    };
   });
   const none = { commit: null, shard: null, timeMs: null, merged: null, skipped: [] };
   const plan = { engine: 'engine', seed: '1', runs: 1000, roundBatches: 4, targets };
@@ -26,7 +32,7 @@ export function quiet({ runs }: Job): BatchResult {
   return { type: 'played', events: 100 * runs, states: [1], probes: {}, failures: [], cpuMs: 1 };
 }
 
-/** Only the strategy `lucky` of the faulty scenario reaches new states and fails. */
+/** Only the faulty scenario reaches new states and fails. */
 export function outcomeOf(job: Job): JobResult {
   const draw = Number.parseInt(digest(job.seed).slice(0, 8), 16);
   const about = { invariant: 'rule', message: 'it is broken', isExpected: false };
@@ -34,7 +40,7 @@ export function outcomeOf(job: Job): JobResult {
     const lengths = { before: 100, events: draw % 50, isMinimal: true };
     return { type: 'shrunk', ...about, ...lengths, shape: 'needs a crash', kept: null };
   }
-  if (job.file !== 'faulty.yaml' || job.arm !== 'lucky') return quiet(job);
+  if (job.file !== 'faulty.yaml') return quiet(job);
   const failures = draw % 3 === 0 ? [] : [{ ...about, kind: 'rule', count: 1, run: 0 }];
   return { ...quiet(job), events: (80 + (draw % 40)) * job.runs, states: [draw], failures };
 }

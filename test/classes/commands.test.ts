@@ -6,7 +6,7 @@ import { subject } from '../../sim/api/property.ts';
 import { recorderOf } from '../../sim/history/index.ts';
 import { searchFor } from '../../sim/pipeline/index.ts';
 import { SearchContext, SHARED_SEED, type Played } from '../../sim/search/index.ts';
-import { randomWalk } from '../../sim/search/strategies/untimed.ts';
+import { randomWalk } from '../../sim/search/strategies/random-walk.ts';
 import { slow } from '../helpers/slow.ts';
 import { classProject, moduleWith } from './project.ts';
 

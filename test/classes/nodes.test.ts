@@ -193,7 +193,7 @@ slow('a leader that commits nothing violates liveness', async () => {
   const state =
     "{ role: host.id === 'n1' ? 'leader' : 'follower', term: 1, commitIndex: 0, log: [] }";
   const idle = moduleWith('setInterval(() => {}, 1000);', `submit() {}, observe: () => (${state})`);
-  expectViolation(await search(idle, {}, ['-n20', '--strategy', 'liveness']), 'liveness/');
+  expectViolation(await search(idle, {}, ['-n20', '--strategy', 'stalls']), 'liveness/');
 });
 
 slow('the first run of a search checks liveness', async () => {

@@ -6,7 +6,7 @@ import { expect } from 'vitest';
 import { schedules, subject, type SubjectInput } from '../../sim/api/property.ts';
 import { EventKind, type FaultAction, type World } from '../../sim/engine/index.ts';
 import { searchFor, searchOf } from '../../sim/pipeline/index.ts';
-import { beginRuns, faultless, SearchContext, strategiesOfSeed } from '../../sim/search/index.ts';
+import { faultless, Runner, strategyOf } from '../../sim/search/index.ts';
 import type { Scope } from '../../sim/search/index.ts';
 import { reigns } from '../../sim/search/reigns/index.ts';
 import { recipeOf } from '../bench/whole-class/guide.ts';
@@ -28,8 +28,7 @@ interface Seen {
 
 function* runsOf(scenario: SubjectInput, runs: number, own: Partial<Scope> = {}): Generator<Seen> {
   const { makeWorld, scope, seed } = searchOf(subject(scenario), { seed: '1', scope: own });
-  const context = new SearchContext(makeWorld, scope, seed);
-  const player = beginRuns(reigns, context);
+  const runner = new Runner({ makeWorld, scope }, seed);
   for (let number = 0; number < runs; number++) {
     const faults: string[] = [];
     const watch = (world: World): void => {
@@ -40,7 +39,7 @@ function* runsOf(scenario: SubjectInput, runs: number, own: Partial<Scope> = {})
         },
       };
     };
-    const { world, violation } = context.supervised(() => player.run(number, watch));
+    const { world, violation } = runner.context.supervised(() => runner.run(reigns, number, watch));
     yield { world, violated: violation?.invariant, faults };
   }
 }
@@ -55,15 +54,15 @@ function most(runs: Iterable<Seen>, kinds: readonly string[]): number[] {
 function namesInProperty(scenario: SubjectInput, strategy?: string): Set<string> {
   const target = { subject: subject(scenario), seed: '1', ...(strategy && { strategy }) };
   const { portfolio } = searchFor(target);
-  const values = Array.from({ length: 100 }, (_, seed) => strategiesOfSeed(portfolio, '1', seed));
-  return new Set(values.flat().map(({ name }) => name));
+  const values = Array.from({ length: 100 }, (_, seed) => strategyOf(portfolio, seed));
+  return new Set(values.map(({ name }) => name));
 }
 
-slow('the property of a class has reigns, and seeded-turns only by its name', () => {
+slow('the property of a class has reigns, and turns only by its name', () => {
   expect(namesInProperty(raft)).toContain('reigns');
-  expect(namesInProperty(raft)).not.toContain('seeded-turns');
-  expect(namesInProperty(raft, 'seeded-turns')).toEqual(new Set(['seeded-turns']));
-  const runs = schedules(subject(raft), { strategy: 'seeded-turns' });
+  expect(namesInProperty(raft)).not.toContain('turns');
+  expect(namesInProperty(raft, 'turns')).toEqual(new Set(['turns']));
+  const runs = schedules(subject(raft), { strategy: 'turns' });
   expect(fc.sample(runs, { seed: 1, numRuns: 1 })[0]?.holds()).toBe(true);
 });
 

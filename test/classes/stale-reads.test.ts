@@ -6,7 +6,7 @@ import { subject } from '../../sim/api/property.ts';
 import type { Subject } from '../../sim/load/run/index.ts';
 import { failureOf, recordFailure, searchOf } from '../../sim/pipeline/index.ts';
 import { explore, only, type Search } from '../../sim/search/index.ts';
-import { beginProbedRuns, recordRun, SearchContext } from '../../sim/search/index.ts';
+import { recordRun, Runner } from '../../sim/search/index.ts';
 import { takeover } from '../../sim/search/strategies/takeover.ts';
 import { amount } from '../helpers/amount.ts';
 import { slow } from '../helpers/slow.ts';
@@ -87,23 +87,28 @@ slow.each(['reads alone', 'counts a refusal'])('takeover finds a leader that %s'
 slow('the read probe finds a leader that reads alone, in a run that has passed', () => {
   const written = subjectWith('reads alone');
   const { makeWorld, scope } = searchOf(written, { seed: '1' });
-  const context = new SearchContext(makeWorld, scope, '1');
-  const probed = beginProbedRuns(takeover, context);
-  const run = Array.from({ length: 60 }).findIndex((_, number) => probed.run(number).repeat);
+  const runner = new Runner({ makeWorld, scope }, '1');
+  const unprobed = takeover.begin(runner.context);
+  const run = Array.from({ length: 60 }).findIndex(
+    (_, number) => runner.run(takeover, number).violation && !unprobed.run(number).violation,
+  );
   expect(run).toBeGreaterThanOrEqual(0);
-  expect(takeover.begin(context).run(run).violation).toBeNull();
 
-  const played = probed.run(run);
+  const played = runner.run(takeover, run);
   assert(played.violation);
-  const found = recordRun(context, { run, runSeed: run, arm: takeover, played }, played.violation);
+  const found = recordRun(
+    runner,
+    { run, runSeed: run, strategy: takeover, played },
+    played.violation,
+  );
   const saved = recordFailure({ failure: failureOf(written, found), shrunk: null });
   expect(saved?.text).toContain('in_history: true');
   expect(saved?.trace.footer?.violation?.invariant).toBe('history/linearizable');
 });
 
-slow('a correct class gets takeover in its first runs, and passes', () => {
+slow('a correct class gets takeover, and passes', () => {
   const search = searchWith('none');
-  expect(search.portfolio.arms.map(({ arm }) => arm)).toContain(takeover);
+  expect(search.portfolio.shares.map(({ strategy }) => strategy)).toContain(takeover);
   const runs = amount(20, 1000);
   expect(explore({ ...search, portfolio: only(takeover) }, { runs }).found).toBeNull();
 });

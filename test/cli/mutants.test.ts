@@ -25,7 +25,7 @@ const DEEP = ['percolator-lock-from-future', 'percolator-asks-wrong-primary'];
 
 test('a search of a whole protocol leaves out its deep bugs, and names them', async () => {
   const flags = ['--protocol', 'percolator', '--seeds', '1', '--budget', '1ms', '-j1'];
-  const { out } = await cli(['mutants', ...flags, '--strategy', 'follow']);
+  const { out } = await cli(['mutants', ...flags, '--strategy', 'random-walk']);
   const [rows, note] = out.split('The score leaves out 2 deep bugs');
   expect(rows).toContain('of 7 bugs caught');
   for (const id of DEEP) {

@@ -250,7 +250,7 @@ mutants: [higher-term-reply-ignored]
 invariants: [raft/liveness]
 `;
   const stuck = file('stuck.yaml', text);
-  const flags = ['--strategy', 'liveness', '--seed', '6', '--runs', '300', '--out', `${folder}/`];
+  const flags = ['--strategy', 'stalls', '--seed', '6', '--runs', '300', '--out', `${folder}/`];
   const search = await cli(['search', stuck, ...flags, '--json']);
   expect(search.code).toBe(1);
   const { found } = JSON.parse(search.out) as { found: { scenario: string; shrunkEvents: number } };

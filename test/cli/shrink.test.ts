@@ -79,7 +79,7 @@ describe('schism mutants', () => {
   slow('prints its measurements as JSON in the documented format', async () => {
     const only = 'no-prev-check,vote-cleared-checkquorum';
     const args = ['mutants', '--only', only, '--budget', '200ms', '--seeds', '2', '--json'];
-    const { code, out } = await cli([...args, '--strategy', 'quorums']);
+    const { code, out } = await cli([...args, '--strategy', 'phases']);
     expect(code).toBe(0);
     const number = expect.any(Number) as number;
     expect(JSON.parse(out)).toEqual({

@@ -1,6 +1,5 @@
 /** Duplicated replies do not multiply while a replica catches up. All runs use seed 1. */
 import { describe, expect, test } from 'vitest';
-import { cli } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
 import { played } from '../partitioning/witness.ts';
 
@@ -46,17 +45,6 @@ describe.each([
     expect(world.counters.sent).toBeLessThan(3 * played(scenario).counters.sent);
     const { violation } = played({ ...repeating, mutants: [mutant] });
     expect(violation?.invariant).toBe(`${protocol}/bounded-resends`);
-  });
-
-  test('can be walked with the check of resends', async () => {
-    const input = JSON.stringify({
-      protocol,
-      cluster_config: { nodes: 3 },
-      workload: { clients: 2 },
-    });
-    const flags = ['--strategy', 'walks', '--runs', '3', '--seed', '1', '-j1', '--json'];
-    const { out } = await cli(['search', '-', ...flags], { input });
-    expect(JSON.parse(out).covered.operations.ok).toBeGreaterThan(5);
   });
 });
 

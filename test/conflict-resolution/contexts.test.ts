@@ -1,7 +1,6 @@
 /** The causal context of siblings travels with the client. */
 import { describe, expect, test } from 'vitest';
 import { historyOf } from '../../sim/history/index.ts';
-import { cli } from '../cli/harness.ts';
 import { played } from '../partitioning/witness.ts';
 
 const mutants = ['context-kept-by-replica'];
@@ -74,16 +73,4 @@ test('a write of mv-register replaces what the values that it has read had repla
   expect(played(scenario).violation).toBeNull();
   const { violation } = played({ ...scenario, mutants: ['context-lacks-its-past'] });
   expect(violation?.message).toMatch(/who had read it or one that replaced it/);
-});
-
-test('the checks of writes let a walk go on after a write (seed 1)', async () => {
-  const input = JSON.stringify({
-    protocol: 'conflict-resolution',
-    options: { type: 'mv-register' },
-    cluster_config: { nodes: 3 },
-    workload: { clients: 2 },
-  });
-  const flags = ['--strategy', 'walks', '--runs', '3', '--seed', '1', '-j1', '--json'];
-  const { out } = await cli(['search', '-', ...flags], { input });
-  expect(JSON.parse(out).covered.operations.ok).toBeGreaterThan(12);
 });

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { subject } from '../../sim/load/run/index.ts';
 import { search as searchRuns } from '../../sim/pipeline/index.ts';
-import { BLOCK } from '../../sim/search/index.ts';
+import { BATCH } from '../../sim/search/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 
 const folder = temporaryFolder();
@@ -21,8 +21,8 @@ const strategy = 'random-walk';
 async function lateSeed(path: string): Promise<string> {
   const target = { subject: subject(readFileSync(path, 'utf8')), strategy };
   for (let seed = 3; seed < 100; seed++) {
-    const { found } = await searchRuns({ ...target, seed: String(seed) }, { runs: 2 * BLOCK });
-    if (found !== null && found.run >= BLOCK) return String(seed);
+    const { found } = await searchRuns({ ...target, seed: String(seed) }, { runs: 2 * BATCH });
+    if (found !== null && found.run >= BATCH) return String(seed);
   }
   throw new Error('no seed fails first in the second block');
 }
@@ -52,7 +52,7 @@ mutants: [vote-not-persisted]
   expect(await search('3')).toEqual(one);
   expect(one.found?.run).toBe(one.runs - 1);
   // The failing run is in a worker's block, not in the first one.
-  expect(one.found?.run).toBe(BLOCK + Number(one.fastCheck.path));
+  expect(one.found?.run).toBe(BATCH + Number(one.fastCheck.path));
 });
 
 test('a worker that dies is reported with its seed, and nothing is lost', async () => {

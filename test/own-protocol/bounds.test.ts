@@ -5,7 +5,7 @@ import { search } from 'schism';
 import { expect, test } from 'vitest';
 import type { World } from '../../sim/engine/index.ts';
 import { searchFor } from '../../sim/pipeline/index.ts';
-import { arms, exploreBatch } from '../../sim/search/index.ts';
+import { strategies, exploreBatch } from '../../sim/search/index.ts';
 import { cli, temporaryFolder, type Result } from '../cli/harness.ts';
 import { cleanProtocol } from '../helpers/clean-protocols.ts';
 import { slow } from '../helpers/slow.ts';
@@ -61,7 +61,7 @@ slow('the exhaustive search reads the same bounds', async () => {
 });
 
 slow('liveness is checked beyond the last epoch, and only with a quorum', async () => {
-  const flags = ['--strategy', 'liveness', '--runs', '100', '--strict'];
+  const flags = ['--strategy', 'stalls', '--runs', '100', '--strict'];
   const right = writeProject(folder, 'right', paxos + termination);
   expect((await searched(right, 'epochs=1', ...flags)).code).toBe(0);
   const stranded = await searched(right, 'crashes=3,epochs=1', ...flags);
@@ -101,12 +101,14 @@ test('mistakes in bounds are usage errors', async () => {
 test('bounds take no strategy out of the search', () => {
   const namesWith = (more: object): string[] => {
     const subject = cleanProtocol('pbft', { network_assumptions: { byzantine: true }, ...more });
-    return searchFor({ subject, seed: '1' }).portfolio.arms.map(({ arm }) => arm.name);
+    return searchFor({ subject, seed: '1' }).portfolio.shares.map(({ strategy }) => strategy.name);
   };
   expect(namesWith({ bounds: { crashes: 0 } })).toEqual(namesWith({}));
 });
 
-const ofProtocols = arms.map(({ name }) => name).filter((name) => !name.startsWith('byzantine'));
+const ofProtocols = strategies
+  .map(({ name }) => name)
+  .filter((name) => !name.startsWith('byzantine'));
 
 slow.each(ofProtocols)('%s stays within the bounds, and does not accuse Raft', (strategy) => {
   const bounds = { crashes: 2, restarts: 1, requests: 3, epochs: 3 };

@@ -35,7 +35,7 @@ function greeters(needed: string, invariants: string, fields = 'quorum: 2', star
 }
 
 function resultOf(tested: Subject): string {
-  const runs = schedules(tested, { strategy: 'liveness', scope: { horizon: 4 } });
+  const runs = schedules(tested, { strategy: 'stalls', scope: { horizon: 4 } });
   const failing = fc.sample(runs, { seed: 1, numRuns: 6 }).find((run) => !run.holds());
   return failing ? `${failing.violation?.invariant}: ${failing.violation?.message}` : 'holds';
 }

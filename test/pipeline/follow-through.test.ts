@@ -44,7 +44,7 @@ slow('a standstill can be shrunk although Byzantine nodes are drawn at random', 
     },
     { protocol: pbft({ ...paperRules, mayExecute: () => false }) },
   );
-  const { found } = await search({ subject: stuck, seed: '1', strategy: 'liveness' }, { runs: 8 });
+  const { found } = await search({ subject: stuck, seed: '1', strategy: 'stalls' }, { runs: 8 });
   const failure = found && withStallCheck(failureOf(stuck, found));
   expect(failure?.steps).toEqual([]);
 

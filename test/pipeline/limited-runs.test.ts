@@ -6,7 +6,7 @@ import { perform } from '../../sim/frontends/campaign/index.ts';
 import { catalogue } from '../../sim/load/registry/index.ts';
 import { openScenario } from '../../sim/load/run/index.ts';
 import { endsSearch } from '../../sim/pipeline/index.ts';
-import { BLOCK } from '../../sim/search/index.ts';
+import { BATCH } from '../../sim/search/index.ts';
 import { RunError } from '../../sim/support/io/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
@@ -67,8 +67,8 @@ const twentyFrom = (first: number): number[] => Array.from({ length: 20 }, (_, i
 
 test.each([
   ['three runs after one that has ended', [1, 2, 3], false],
-  ['twenty runs of a later block', twentyFrom(BLOCK), true],
-  ['twenty runs of two blocks', twentyFrom(BLOCK - 1), false],
+  ['twenty runs of a later block', twentyFrom(BATCH), true],
+  ['twenty runs of two blocks', twentyFrom(BATCH - 1), false],
 ])('%s end a search at once, or do not', (_, runs, ends) => {
   const error = new RunError('too much', 'a run');
   expect(endsSearch(runs.map((run) => ({ run, error })))).toBe(ends);

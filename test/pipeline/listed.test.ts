@@ -32,7 +32,7 @@ test.each([
 slow('a lack of progress fails a search, unless it is skipped', () => {
   const foundWith = (skip: string[]): string | undefined => {
     const stalling = subject({ ...raft, mutants: ['quota-leak'], skip });
-    const search = searchFor({ subject: stalling, seed: '1', strategy: 'liveness' });
+    const search = searchFor({ subject: stalling, seed: '1', strategy: 'stalls' });
     return explore(search, { runs: 100 }).found?.violation.invariant;
   };
   expect(foundWith(['raft/liveness'])).toBe(PROGRESS);
@@ -58,7 +58,7 @@ slow('a regression file fails no test that skips its invariant', async () => {
   const kept = ['--regressions', join(folder, 'kept'), '--out', `${folder}/`, '--jobs', '1'];
   const codeOf = async (...flags: string[]): Promise<number> =>
     (await cli(['search', file, '--skip', 'raft/liveness', ...kept, ...flags])).code;
-  expect(await codeOf('--strategy', 'liveness', '--runs', '100')).toBe(1);
+  expect(await codeOf('--strategy', 'stalls', '--runs', '100')).toBe(1);
   expect(await codeOf('--runs', '2')).toBe(1);
   expect(await codeOf('--runs', '2', '--skip', PROGRESS)).toBe(0);
 });

@@ -284,7 +284,7 @@ slow('a report counts the runs up to the first failure, whichever run it tells',
 });
 
 test('the search of a further failure has the runs that were made', () => {
-  const further = { found: { run: 3075, runsMade: 23, arm: 'aimed' } } as TracedFailure;
+  const further = { found: { run: 3075, runsMade: 23, strategy: 'aimed' } } as TracedFailure;
   expect(originOf(further, plain)?.runs).toBe(23);
 });
 

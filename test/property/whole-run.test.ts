@@ -86,7 +86,7 @@ describe('holds(id)', () => {
   });
 
   test('goes past a lack of progress to the end of the run', () => {
-    const runs = schedules(raftWith({ voteIsFree: () => false }), { strategy: 'liveness' });
+    const runs = schedules(raftWith({ voteIsFree: () => false }), { strategy: 'stalls' });
     const [run] = fc.sample(runs, { seed: 1, numRuns: 1 });
     expect(run?.violation?.invariant).toBe('raft/liveness');
     expect(run).toHold(SAFETY);
@@ -192,7 +192,7 @@ slow('a property repeats what a search finds with a strategy of its later runs',
   });
   const target = { subject: leases, seed: '1', file: leases.file };
   const totals = await search(target, { runs: 1000 });
-  expect(totals.found?.arm).toBe('takeover');
+  expect(totals.found?.strategy).toBe('takeover');
   const verdict = searchVerdict(target, { totals, saved: null });
   const { seed, path } = summaryOf(target, { totals, saved: null, verdict }).fastCheck;
   const place = { seed, path: path ?? '', numRuns: 1, endOnFailure: true };

@@ -2,13 +2,13 @@
  * The adversary finds flaws from a protocol alone, blames no correct one, and bounds its memory.
  */
 import { expect, test } from 'vitest';
-import { fingerprintText, timed, type Effects } from '../../sim/engine/index.ts';
+import { timed, type Effects } from '../../sim/engine/index.ts';
 import { subject, type Subject } from '../../sim/load/run/index.ts';
 import { searchOf } from '../../sim/pipeline/index.ts';
 import { Dice } from '../../sim/search/adversary/dice.ts';
 import { Conflicts } from '../../sim/search/adversary/conflicts.ts';
 import { Explorer } from '../../sim/search/adversary/explorer.ts';
-import { adversary, seededAdversary } from '../../sim/search/adversary/index.ts';
+import { adversary } from '../../sim/search/adversary/index.ts';
 import { Knowledge } from '../../sim/search/adversary/knowledge.ts';
 import { Library, LIBRARY_BYTES } from '../../sim/search/adversary/library.ts';
 import { Position } from '../../sim/search/adversary/position.ts';
@@ -62,14 +62,6 @@ slow('PBFT withstands it, because no Byzantine node poses as a client', () => {
     workload: { clients: 2, operations: 'register' },
   });
   expect(foundIn(pbft, 64)).toBeNull();
-});
-
-slow('a seed repeats a run, whatever ran before it', () => {
-  const context = contextOf(notaries(4, 'none'));
-  const runs = seededAdversary.begin(context);
-  const ends = [1, 2, 3].map((seed) => fingerprintText(runs.run(seed).world));
-  expect(new Set(ends).size).toBe(3);
-  expect(fingerprintText(seededAdversary.begin(context).run(3).world)).toBe(ends[2]);
 });
 
 slow.each([4, 7])('each of %i nodes lies about equally often', (nodes) => {

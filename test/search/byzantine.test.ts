@@ -16,9 +16,8 @@ import {
   only,
   RandomWalk,
   ScopedBounds,
-  weightsOf,
 } from '../../sim/search/index.ts';
-import { rounds } from '../../sim/search/strategies/untimed.ts';
+import { randomWalk } from '../../sim/search/strategies/random-walk.ts';
 import { slow } from '../helpers/slow.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 
@@ -41,7 +40,7 @@ function subject(text: string) {
 /** Performs one run with uniform choices, and records what was enabled at each step. */
 function play(text: string, seed: number, see: (enabled: Enabled) => void): void {
   const { makeWorld, scope } = searchOf(subject(text), { seed: '1' });
-  const walk = new RandomWalk(seed, weightsOf({ deliver: 50, timer: 20, client: 10, lie: 30 }));
+  const walk = new RandomWalk(seed);
   const strategy = {
     ...timed,
     order: 'untimed' as const,
@@ -120,8 +119,8 @@ slow('the portfolio finds that programs trust a Byzantine one', async () => {
   expect(events).toMatch(/^fault (?:lie|twin|amnesia)/m);
 });
 
-slow.each(['portfolio', 'rounds'])('%s finds what one Byzantine node does to Raft', (name) => {
-  const portfolio = name === 'portfolio' ? defaultPortfolio : only(rounds);
+slow.each(['portfolio', 'random-walk'])('%s finds what one Byzantine node does to Raft', (name) => {
+  const portfolio = name === 'portfolio' ? defaultPortfolio : only(randomWalk);
   const found = explore(searchOf(subject(withByzantine), { seed: '7', portfolio }), {
     runs: 1024,
   }).found;
@@ -134,7 +133,7 @@ slow.each(['portfolio', 'rounds'])('%s finds what one Byzantine node does to Raf
 
 slow('the shrinker keeps only the necessary lies, and simplifies them', () => {
   const target = subject(withByzantine);
-  const { found } = explore(searchOf(target, { seed: '3', portfolio: only(rounds) }), {
+  const { found } = explore(searchOf(target, { seed: '3', portfolio: only(randomWalk) }), {
     runs: 1024,
   });
   if (found === null) throw new Error('nothing found');

@@ -3,24 +3,20 @@ import { describe, expect, test } from 'vitest';
 import type { RaftState } from '../../protocols/raft/state.ts';
 import { eventIdentity } from '../../sim/engine/index.ts';
 import {
-  BLOCK,
-  defaultPortfolio,
+  BATCH,
   explore,
   exploreBatch,
-  livenessStrategy,
   merge,
   only,
-  portfolioFor,
-  RandomWalk,
-  strategyOf,
+  pct,
+  randomWalk,
+  stalls,
   swarm,
   worldOf,
   type Found,
   type Search,
-  type SearchStrategy,
 } from '../../sim/search/index.ts';
 import { demandProgress } from '../../sim/progress/check.ts';
-import { rounds, swarmWalks } from '../../sim/search/strategies/untimed.ts';
 import { followSteps } from '../../sim/trace/index.ts';
 import { amount } from '../helpers/amount.ts';
 import { raftSearch, type RaftSearch } from '../helpers/raft-search.ts';
@@ -45,25 +41,31 @@ describe('a search', () => {
     expect(one.found).toBeNull();
   });
 
-  slow('gives the same result in blocks of any workers, the lowest failing run wins', () => {
+  slow('gives the same result in batches of any workers, the lowest failing run wins', () => {
     const search = raftSearch({ mutant: 'match-from-last-index', seed: 'workers 3' });
-    const whole = explore(search, { runs: 8 * BLOCK });
-    const blocks = Math.ceil(whole.runs / BLOCK);
-    // As two workers might: the later blocks first.
-    let shared = exploreBatch(search, (blocks - 1) * BLOCK, blocks * BLOCK);
-    for (let block = blocks - 2; block >= 0; block--) {
-      shared = merge(exploreBatch(search, block * BLOCK, (block + 1) * BLOCK), shared);
+    const whole = explore(search, { runs: 8 * BATCH });
+    const batches = Math.ceil(whole.runs / BATCH);
+    // As two workers might: the later batches first.
+    let shared = exploreBatch(search, (batches - 1) * BATCH, batches * BATCH);
+    for (let batch = batches - 2; batch >= 0; batch--) {
+      shared = merge(exploreBatch(search, batch * BATCH, (batch + 1) * BATCH), shared);
     }
     expect(whole.found).not.toBeNull();
     expect(shared).toEqual(whole);
   });
 
   slow('counts every run under its strategy', () => {
-    const { arms: accounts, runs, events } = explore(raftSearch({ seed: 'sum' }), { runs: 200 });
+    const {
+      strategies: accounts,
+      runs,
+      events,
+    } = explore(raftSearch({ seed: 'sum' }), { runs: 200 });
     const sum = [...accounts.values()];
     expect(sum.reduce((total, account) => total + account.runs, 0)).toBe(runs);
     expect(sum.reduce((total, account) => total + account.events, 0)).toBe(events);
-    expect(accounts.size).toBeGreaterThan(5);
+    expect([...accounts.keys()]).toEqual(
+      expect.arrayContaining(['phases', 'random-walk', 'turns']),
+    );
   });
 
   slow('sees its probes come true', () => {
@@ -74,15 +76,11 @@ describe('a search', () => {
 
   slow('stops when it is told to', () => {
     let calls = 0;
-    const { runs } = explore(raftSearch({ scope: { horizon: 5 } }), { runs: 100 * BLOCK }, () => {
+    const { runs } = explore(raftSearch({ scope: { horizon: 5 } }), { runs: 100 * BATCH }, () => {
       calls++;
       return calls < 2;
     });
-    expect(runs).toBe(2 * BLOCK);
-  });
-
-  test('requires a batch to start at a block boundary', () => {
-    expect(() => exploreBatch(raftSearch(), 1, 10)).toThrow('begins where a block begins');
+    expect(runs).toBe(2 * BATCH);
   });
 });
 
@@ -126,42 +124,23 @@ describe('the portfolio', () => {
   });
 });
 
-/** A user's strategy may return its choices. This one ignores `watch`, so only they can serve. */
-const taped: SearchStrategy = {
-  name: 'taped',
-  source: 'a test',
-  begin: (context) => ({
-    run(number) {
-      const tape: number[] = [];
-      const walk = new RandomWalk(context.seedOf(number));
-      const choose = walk.choose.bind(walk);
-      walk.choose = (enabled) => {
-        const choice = choose(enabled);
-        tape.push(choice);
-        return choice;
-      };
-      const world = context.copy(number, walk);
-      const { events } = context.play(world);
-      const worldSeed = context.worldSeedOf(number);
-      return { events, violation: world.violation, world, worldSeed, tape };
-    },
-  }),
-};
+const recorded = [swarm, pct, randomWalk];
 
-const recorded = [taped, swarm, rounds, swarmWalks];
-
-describe.each(recorded.map((arm) => [arm.name, arm] as const))('%s', (_name, arm) => {
-  test('records its runs from the initial state', () => {
-    const mutant = arm === swarm ? 'vote-skip-log-check' : 'append-without-conflict-check';
-    const wanted = { mutant, portfolio: only(arm) };
-    const [search, found] = find(wanted, 4 * BLOCK);
-    const world = worldOf(search, found);
-    followSteps(world, found.steps);
-    expect(world.violation?.invariant).toBe(found.violation.invariant);
-    expect(found.steps.length).toBeGreaterThan(3);
-    expect(found.arm).toBe(arm.name);
-  });
-});
+describe.each(recorded.map((strategy) => [strategy.name, strategy] as const))(
+  '%s',
+  (_name, strategy) => {
+    test('records its runs from the initial state', () => {
+      const mutant = strategy === swarm ? 'vote-skip-log-check' : 'append-without-conflict-check';
+      const wanted = { mutant, portfolio: only(strategy) };
+      const [search, found] = find(wanted, 4 * BATCH);
+      const world = worldOf(search, found);
+      followSteps(world, found.steps);
+      expect(world.violation?.invariant).toBe(found.violation.invariant);
+      expect(found.steps.length).toBeGreaterThan(3);
+      expect(found.strategy).toBe(strategy.name);
+    });
+  },
+);
 
 describe('names in a recorded run', () => {
   test('are those of the events that happened', () => {
@@ -179,10 +158,7 @@ describe('names in a recorded run', () => {
 
 describe('liveness', () => {
   slow('is checked after faults have ended, and a cluster that can get stuck is detected', () => {
-    const [, found] = find(
-      { mutant: 'vote-componentwise', portfolio: only(livenessStrategy()) },
-      4000,
-    );
+    const [, found] = find({ mutant: 'vote-componentwise', portfolio: only(stalls) }, 4000);
     expect(found.violation.message).toContain('no leader committed a new entry within 3000 ms');
   });
 
@@ -190,7 +166,7 @@ describe('liveness', () => {
     const wanted = {
       mutant: 'vote-componentwise',
       invariants: [],
-      portfolio: only(livenessStrategy()),
+      portfolio: only(stalls),
     };
     const [, found] = find(wanted, 4000);
     expect(found.violation.invariant).toBe('liveness/core-makes-progress');
@@ -217,35 +193,15 @@ ${puts.join('')}  - run 1s
     expect(lengths()[0]).toBeLessThan(31);
   });
 
-  test('is checked after a few of the walks and phases, and no other run changes', () => {
-    const about = {
-      mayLie: false,
-      leansOnClocks: false,
-      assumesSynchrony: false,
-      writesTakeTime: false,
-    };
-    const promising = portfolioFor(defaultPortfolio, { ...about, promisesProgress: true });
-    const silent = portfolioFor(defaultPortfolio, { ...about, promisesProgress: false });
-    let demands = 0;
-    for (let number = 0; number < 2 * BLOCK; number++) {
-      const { name } = strategyOf(promising, 'seed', number);
-      if (name === 'stalls') demands++;
-      const before = name === 'stalls' ? ['random-walk', 'phases'] : [name];
-      expect(before).toContain(strategyOf(silent, 'seed', number).name);
-    }
-    expect(demands).toBeGreaterThan(155);
-    expect(demands).toBeLessThan(255);
-  });
-
   test('ends as soon as progress is seen, however busy the clients are', () => {
-    const wanted = { nodes: 3, clients: 6, seed: 'busy', portfolio: only(livenessStrategy()) };
+    const wanted = { nodes: 3, clients: 6, seed: 'busy', portfolio: only(stalls) };
     const { found, events, runs } = explore(raftSearch(wanted), { runs: 40 });
     expect(found).toBeNull();
     expect(events / runs).toBeLessThan(400);
   });
 
   test('clean Raft makes progress after every run', () => {
-    const search = raftSearch({ seed: 'alive', portfolio: only(livenessStrategy()) });
+    const search = raftSearch({ seed: 'alive', portfolio: only(stalls) });
     expect(explore(search, { runs: amount(100, 500) }).found).toBeNull();
   });
 });

@@ -9,9 +9,9 @@ import { catalogue, mutantScenario } from '../../sim/load/registry/index.ts';
 import type { Subject } from '../../sim/load/run/index.ts';
 import { searchOf } from '../../sim/pipeline/index.ts';
 import { defaultPortfolio, explore, only, type Portfolio } from '../../sim/search/index.ts';
-import { crashPoints } from '../../sim/search/strategies/crash-points.ts';
 import { extraFaults } from '../../sim/search/strategies/extra-faults.ts';
-import { staleLeader } from '../../sim/search/strategies/stale-leader.ts';
+import { randomWalk } from '../../sim/search/strategies/random-walk.ts';
+import { takeover } from '../../sim/search/strategies/takeover.ts';
 import { stalls } from '../../sim/search/strategies/stalls.ts';
 import { runScenario } from '../../sim/trace/index.ts';
 import { classProject } from '../classes/project.ts';
@@ -192,7 +192,7 @@ function ofMutant(id: string, hasBug: boolean): Subject {
 
 slow.each([
   ['a jump that lasts through the check', 'vote-waits-for-clock', stalls],
-  ['a clock that begins below zero', 'lease-ignores-negative-time', staleLeader],
+  ['a clock that begins below zero', 'lease-ignores-negative-time', takeover],
 ])('%s shows %s, and spares the right protocol', (_, id, strategy) => {
   expect(searched(ofMutant(id, true), 200, only(strategy)).violated).not.toBeNull();
   expect(searched(ofMutant(id, false), 200, only(strategy)).violated).toBeNull();
@@ -200,7 +200,7 @@ slow.each([
 
 test('on request, the crashes of other strategies tear writes too', () => {
   const keys = { protocol: 'raft', ...THREE, extra_faults: ['torn-write'] };
-  expect(searched(subject(keys as never), 40, only(crashPoints))).toEqual(PASSES);
+  expect(searched(subject(keys as never), 40, only(randomWalk))).toEqual(PASSES);
 });
 
 const project = classProject();
@@ -223,9 +223,10 @@ test('an extra kind that hits nothing is a gap', () => {
 test('the other strategies keep their weights', () => {
   const portfolioOf = (keys: object) =>
     searchOf(subject({ protocol: 'raft', ...THREE, ...keys }), { seed: '1' }).portfolio;
-  const { arms, ...rest } = portfolioOf({ extra_faults: ['disk'] });
-  expect({ ...rest, arms: arms.slice(0, -1) }).toEqual(portfolioOf({}));
-  expect(arms.at(-1)?.arm).toBe(extraFaults);
+  const { shares } = portfolioOf({ extra_faults: ['disk'] });
+  const others = shares.filter(({ strategy }) => strategy !== extraFaults);
+  expect(others).toEqual(portfolioOf({}).shares);
+  expect(others).toHaveLength(shares.length - 1);
 });
 
 slow.each([

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { searchOf } from '../../sim/pipeline/index.ts';
 import { subject } from '../../sim/load/run/subject.ts';
-import { explore, only, quorums } from '../../sim/search/index.ts';
+import { explore, only, randomWalk } from '../../sim/search/index.ts';
 import { runText } from '../helpers/scenario-run.ts';
 import { slow } from '../helpers/slow.ts';
 
@@ -306,6 +306,6 @@ cluster_config: { nodes: 5 }
 workload: { clients: 2 }
 disk: { sync_ms: 8 }
 `);
-  const search = searchOf(raft, { seed: '4007694251', portfolio: only(quorums) });
+  const search = searchOf(raft, { seed: '4007694251', portfolio: only(randomWalk) });
   expect(explore(search, { runs: 400 }).found).toBeNull();
 });

@@ -4,7 +4,7 @@ import { EventKind, run, runPrefix, timed, World } from '../../sim/engine/index.
 import type { Invariant, Protocol } from '../../sim/engine/index.ts';
 import { failureOf, searchOf } from '../../sim/pipeline/index.ts';
 import { subject, type Subject, type SubjectInput } from '../../sim/load/run/subject.ts';
-import { arms, explore, only, randomWalk, SearchContext } from '../../sim/search/index.ts';
+import { strategies, explore, only, randomWalk, SearchContext } from '../../sim/search/index.ts';
 import { scheduleOf, shrink, variantOf, worldsOf } from '../../sim/shrink/steps/index.ts';
 import { amount } from '../helpers/amount.ts';
 import { slow } from '../helpers/slow.ts';
@@ -80,18 +80,18 @@ const fifo = { network_assumptions: { fifo: true } };
 const isOutOfOrder = (heard: readonly number[]) =>
   heard.some((value, i) => value <= (heard[i - 1] ?? 0));
 
-describe.each(arms)('$name', (arm) => {
-  const most = arm.name === 'swarm' ? 12 : 100;
+describe.each(strategies)('$name', (strategy) => {
+  const most = strategy.name === 'swarm' ? 12 : 100;
   /** For the searches that find nothing, and so do not end early. */
   const clean = amount(most / 12, most);
-  const options = { seed: '1', portfolio: only(arm) };
+  const options = { seed: '1', portfolio: only(strategy) };
 
   slow('reorders or duplicates messages between nodes only without fifo', () => {
     const search = (scenario: Partial<SubjectInput>, runs: number) =>
       explore(searchOf(counter(isOutOfOrder, scenario), options), { runs }).found;
     expect(search(fifo, Math.ceil(clean))).toBeNull();
     // attack delivers in order if one message is sent at a time and every quorum has both nodes.
-    expect(search({}, most) !== null).toBe(arm.name !== 'attack');
+    expect(search({}, most) !== null).toBe(strategy.name !== 'attack');
   });
 
   slow('keeps the links of clients in order, and finds nothing wrong with Raft', () => {
@@ -102,7 +102,7 @@ describe.each(arms)('$name', (arm) => {
       ...fifo,
     });
     const { makeWorld, scope, seed } = searchOf(raft, options);
-    const player = arm.begin(new SearchContext(makeWorld, scope, seed));
+    const player = strategy.begin(new SearchContext(makeWorld, scope, seed));
     const kinds = new Set<EventKind>([EventKind.message, EventKind.request, EventKind.response]);
     const seen = { deliveries: 0, late: 0 };
     // On a FIFO link, each message is due later than the one that was sent before it.

@@ -1,4 +1,4 @@
-/** The `futures` strategy: which searches get it, what it finds, and how its runs repeat. */
+/** The `futures` strategy: which searches get it, what it finds, and its store. */
 import { assert, expect, test } from 'vitest';
 import { subject } from '../../sim/api/property.ts';
 import { failureOf, searchFor } from '../../sim/pipeline/index.ts';
@@ -8,7 +8,7 @@ import { factsOf } from '../../sim/search/futures/facts.ts';
 import { futures } from '../../sim/search/futures/index.ts';
 import { Player } from '../../sim/search/futures/player.ts';
 import { Store } from '../../sim/search/futures/store.ts';
-import { BLOCK, explore, exploreBatch, Rng, SearchContext } from '../../sim/search/index.ts';
+import { BATCH, explore, Rng, SearchContext } from '../../sim/search/index.ts';
 import { shrink } from '../../sim/shrink/steps/index.ts';
 import { amount } from '../helpers/amount.ts';
 import { slow } from '../helpers/slow.ts';
@@ -28,13 +28,13 @@ test.each([
   [{ ...leased, protocol: 'raft' }, true],
   [paxos, false],
 ])('whether the default search of %j has futures: %s', (scenario, has) => {
-  const { later = [] } = searchFor({ subject: subject(scenario), seed: '1' }).portfolio;
-  expect(later.some(({ arm }) => arm === futures)).toBe(has);
+  const { shares } = searchFor({ subject: subject(scenario), seed: '1' }).portfolio;
+  expect(shares.some(({ strategy }) => strategy === futures)).toBe(has);
 });
 
 slow('finds a lease that outlives an empty disk, which shrinks and fails as a scenario', () => {
   const mutants = ['paxos-lease-empty-disk'];
-  const { found } = explore(searchOf({ mutants }), { runs: BLOCK });
+  const { found } = explore(searchOf({ mutants }), { runs: BATCH });
   assert(found);
   expect(found.violation.invariant).toBe('history/linearizable');
   const failure = failureOf(subject({ ...leased, mutants }), found);
@@ -49,18 +49,7 @@ slow.each([
   { options: { reads: 'lease', acceptors: ['n1'] } },
   { protocol: 'raft', options: { reads: 'lease', async_storage: true }, disk: { sync_ms: 1 } },
 ])('accuses no right lease with %j', (keys) => {
-  expect(explore(searchOf(keys), { runs: amount(20, BLOCK) }).found).toBeNull();
-});
-
-slow('makes the same runs in a block whatever its worker did before', () => {
-  const search = searchOf({});
-  const scope = { ...search.scope, horizon: 5 };
-  const endsFrom = (from: number): number[] => {
-    const ends: number[] = [];
-    exploreBatch({ ...search, scope, count: ({ now }) => void ends.push(now) }, from, BLOCK + 100);
-    return ends.slice(-100);
-  };
-  expect(endsFrom(0)).toEqual(endsFrom(BLOCK));
+  expect(explore(searchOf(keys), { runs: amount(20, BATCH) }).found).toBeNull();
 });
 
 test('a common level stops growing, and leaves room for a rare one', () => {

@@ -9,7 +9,7 @@ import { searchOf } from '../../sim/pipeline/index.ts';
 import { signedLie } from '../../sim/search/adversary/forgery.ts';
 import { Knowledge } from '../../sim/search/adversary/knowledge.ts';
 import { Position } from '../../sim/search/adversary/position.ts';
-import { arms, explore, only, SearchContext, SHARED_SEED } from '../../sim/search/index.ts';
+import { strategies, explore, only, SearchContext, SHARED_SEED } from '../../sim/search/index.ts';
 import { hasLightWorld, LightWorld, Origin } from '../../sim/search/light/index.ts';
 import { notaries } from '../helpers/notary.ts';
 
@@ -21,30 +21,33 @@ function originOf(tested: Subject): Origin {
 const raft = (more: object = {}): Subject =>
   subject({ protocol: 'raft', cluster_config: { nodes: 3 }, ...more });
 
-describe.each(arms.map((arm) => [arm.name, arm] as const))('%s', (_name, arm) => {
-  function foundWith(atStop: NonNullable<Monitor['atStop']>): string | undefined {
-    const protocol = {
-      name: 'idle',
-      durable: [],
-      start: () => ({}),
-      onMessage: {},
-      onTimer: {},
-      onRequest() {},
-      observe: () => ({ log: null }),
-    };
-    const monitor: Monitor = { afterEvent: () => null, atStop, fork: () => monitor };
-    const late: Invariant = { id: 'idle/late', title: 'late', source: '', create: () => monitor };
-    const scenario = { protocol: './idle.ts', cluster_config: { nodes: 3 } };
-    const tested = subject(scenario, { protocol, invariants: [late] });
-    const search = searchOf(tested, { seed: '1', portfolio: only(arm) });
-    return explore(search, { runs: 1 }).found?.violation.invariant;
-  }
+describe.each(strategies.map((strategy) => [strategy.name, strategy] as const))(
+  '%s',
+  (_name, strategy) => {
+    function foundWith(atStop: NonNullable<Monitor['atStop']>): string | undefined {
+      const protocol = {
+        name: 'idle',
+        durable: [],
+        start: () => ({}),
+        onMessage: {},
+        onTimer: {},
+        onRequest() {},
+        observe: () => ({ log: null }),
+      };
+      const monitor: Monitor = { afterEvent: () => null, atStop, fork: () => monitor };
+      const late: Invariant = { id: 'idle/late', title: 'late', source: '', create: () => monitor };
+      const scenario = { protocol: './idle.ts', cluster_config: { nodes: 3 } };
+      const tested = subject(scenario, { protocol, invariants: [late] });
+      const search = searchOf(tested, { seed: '1', portfolio: only(strategy) });
+      return explore(search, { runs: 1 }).found?.violation.invariant;
+    }
 
-  test('asks `atStop` at the end of a run', () => {
-    expect(foundWith(() => ({ message: 'wrong', facts: [] }))).toBe('idle/late');
-    expect(foundWith(() => null)).toBeUndefined();
-  });
-});
+    test('asks `atStop` at the end of a run', () => {
+      expect(foundWith(() => ({ message: 'wrong', facts: [] }))).toBe('idle/late');
+      expect(foundWith(() => null)).toBeUndefined();
+    });
+  },
+);
 
 test('the fork of a light world spends its own budgets', () => {
   const parent = new LightWorld(originOf(raft({ bounds: { crashes: 1 } })));

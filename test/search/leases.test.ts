@@ -7,13 +7,13 @@ import { subjectOf } from '../../sim/load/run/subject.ts';
 import { mutantScenario } from '../../sim/load/registry/mutant-scenarios.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { writeYaml } from '../../sim/scenario/write/yaml.ts';
-import { defaultScope, explore, Follow, ScopedBounds } from '../../sim/search/index.ts';
+import { defaultScope, explore, RandomWalk, ScopedBounds } from '../../sim/search/index.ts';
 import { amount } from '../helpers/amount.ts';
 import { entryWorld } from '../helpers/worlds/entry.ts';
 import { slow } from '../helpers/slow.ts';
 
 /** A random walk that never chooses the expiry of a lease. */
-class LateLeases extends Follow {
+class LateLeases extends RandomWalk {
   override choose(enabled: Enabled): number {
     for (;;) {
       const choice = super.choose(enabled);

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { subject } from '../../sim/api/property.ts';
 import type { World } from '../../sim/engine/index.ts';
-import { totalOutagesOf } from '../../sim/pipeline/find/deep-bugs.ts';
+import { hasTotalOutages } from '../../sim/pipeline/find/deep-bugs.ts';
 import { searchOf } from '../../sim/pipeline/index.ts';
 import { unusedKeys } from '../../sim/scenario/index.ts';
 import { explore, LONG_OUTAGE_US, only, SearchContext } from '../../sim/search/index.ts';
@@ -41,15 +41,11 @@ slow.each([
 });
 
 test.each([
-  [{}, 'later'],
-  [{ total_outages: true }, 'from the start'],
-  [{ total_outages: false }, 'never'],
-  [{ allowed_faults: ['crash', 'pause'] }, 'never'],
-])('a search with %j tries outages %s', (keys, when) => {
-  const { arms, later = [] } = search(keys).portfolio;
-  const has = (rows: typeof arms) => rows.some(({ arm }) => arm === outage);
-  const laterOrNever = has(later) ? 'later' : 'never';
-  expect(has(arms) ? 'from the start' : laterOrNever).toBe(when);
+  [{}, true],
+  [{ total_outages: false }, false],
+  [{ allowed_faults: ['crash', 'pause'] }, false],
+])('a search with %j tries outages: %s', (keys, has) => {
+  expect(search(keys).portfolio.shares.some(({ strategy }) => strategy === outage)).toBe(has);
 });
 
 test.each([
@@ -116,7 +112,7 @@ slow('an outage brings no destroyed node back', () => {
 
 test("a user's protocol gets outages only on request", () => {
   const own = (keys: object) =>
-    totalOutagesOf(subject({ ...raft, protocol: './test/examples/lock.ts', ...keys }, lock));
+    hasTotalOutages(subject({ ...raft, protocol: './test/examples/lock.ts', ...keys }, lock));
   expect(own({})).toBeUndefined();
   expect(own({ total_outages: true })).toBe('asked');
 });

@@ -8,7 +8,7 @@ import { explore, faultless, only, SearchContext, StepNotes } from '../../sim/se
 import { demandProgress } from '../../sim/progress/check.ts';
 import { worldOf, type Found } from '../../sim/search/index.ts';
 import { phases } from '../../sim/search/phases/index.ts';
-import { phasesLiveness } from '../../sim/search/strategies/stalls.ts';
+import { stalls } from '../../sim/search/strategies/stalls.ts';
 import { followSteps } from '../../sim/trace/index.ts';
 import { amount } from '../helpers/amount.ts';
 import { cleanProtocol } from '../helpers/clean-protocols.ts';
@@ -16,9 +16,9 @@ import { errors, subjectWith } from '../helpers/mutant-trial.ts';
 import { runText } from '../helpers/scenario-run.ts';
 import { slow } from '../helpers/slow.ts';
 
-function searchFor(id: string, arm = phases) {
+function searchFor(id: string, strategy = phases) {
   const mutant = errors.find((one) => one.id === id) as MutantEntry;
-  return searchOf(subjectWith(mutant), { seed: '1', portfolio: only(arm) });
+  return searchOf(subjectWith(mutant), { seed: '1', portfolio: only(strategy) });
 }
 
 const deep = [
@@ -40,8 +40,8 @@ slow.each(deep.slice(0, amount(1, 2)))(
 test.each([
   ['paxos-nack-missing', 'multi-paxos/liveness'],
   ['pbft-backup-timer-not-started', 'pbft/liveness'],
-])('a liveness check after phases finds that %s violates %s', (id, invariant) => {
-  const { found } = explore(searchFor(id, phasesLiveness), { runs: 500 });
+])('the check of `stalls` finds that %s violates %s', (id, invariant) => {
+  const { found } = explore(searchFor(id, stalls), { runs: 500 });
   expect(found?.violation.invariant).toBe(invariant);
 });
 

@@ -6,17 +6,17 @@ import { searchOf } from '../../sim/pipeline/index.ts';
 import { subject } from '../../sim/load/run/index.ts';
 import { explore, only, worldOf } from '../../sim/search/index.ts';
 import type { Found, Search, SearchStrategy } from '../../sim/search/index.ts';
-import { restarts } from '../../sim/search/phases/index.ts';
 import { takeover } from '../../sim/search/strategies/takeover.ts';
 import { followSteps } from '../../sim/trace/index.ts';
 import { amount } from '../helpers/amount.ts';
+import { phasesWith } from '../helpers/phases-variant.ts';
 import { slow } from '../helpers/slow.ts';
 
-function searchIn(protocol: string, arm: SearchStrategy, more: object = {}): Search {
+function searchIn(protocol: string, strategy: SearchStrategy, more: object = {}): Search {
   const nodes = protocol === 'pbft' ? 4 : 3;
   const workload = { clients: 3, operations: 'register' } as const;
   const scenario = subject({ protocol, cluster_config: { nodes }, workload, ...more });
-  return searchOf(scenario, { seed: '1', portfolio: only(arm) });
+  return searchOf(scenario, { seed: '1', portfolio: only(strategy) });
 }
 
 /** The violation that the steps of the first failing run lead to in a fresh world. */
@@ -75,7 +75,7 @@ test('no progress is demanded of a lone server that the search has kept from act
 });
 
 slow('restarts find a vote that is forgotten', () => {
-  const search = searchIn('raft', restarts, { mutants: ['vote-not-persisted'] });
+  const search = searchIn('raft', phasesWith('restarts'), { mutants: ['vote-not-persisted'] });
   expect(replayed(search, 200)?.invariant).toBe('raft/election-safety');
 });
 
@@ -101,7 +101,7 @@ test.each([
   ['unique-ids', 'two requests are answered', forgetting('lastMs', 'sequence', 'given')],
   ['consistent-hashing', 'was confirmed by', confirmingRetries],
 ])('%s is held to what it has told others', (name, message, change) => {
-  const search = searchIn(name, restarts);
+  const search = searchIn(name, phasesWith('restarts'));
   const makeWorld: Search['makeWorld'] = (seed, strategy) => {
     const { config, protocol } = search.makeWorld(seed, strategy);
     return new World({ ...config, protocol: { ...protocol, ...change(protocol) } }, strategy);

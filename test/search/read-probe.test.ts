@@ -8,7 +8,7 @@ import { shrinkRequestOf } from '../../sim/shrink/request.ts';
 import { recordAsScenario } from '../../sim/pipeline/save/as-scenario.ts';
 import { explore, only } from '../../sim/search/index.ts';
 import { shrink } from '../../sim/shrink/steps/index.ts';
-import { randomWalk } from '../../sim/search/strategies/untimed.ts';
+import { randomWalk } from '../../sim/search/strategies/random-walk.ts';
 import { phases } from '../../sim/search/phases/index.ts';
 import { runText } from '../helpers/scenario-run.ts';
 import { slow } from '../helpers/slow.ts';

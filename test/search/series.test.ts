@@ -1,19 +1,13 @@
-/** Later runs of `phases` send series of requests, and a pass says how far its runs got. */
+/** Some runs of `phases` send series of requests, and a pass says how far its runs got. */
 import { expect, test } from 'vitest';
 import { runFact, tallyOf, type Effects } from '../../sim/engine/index.ts';
 import { coveredBy, coveredText } from '../../sim/evidence/index.ts';
 import { subject } from '../../sim/load/run/subject.ts';
 import { searchOf } from '../../sim/pipeline/index.ts';
-import {
-  Allotment,
-  BLOCK,
-  explore,
-  FIXED_RUNS,
-  needsMoreThanSeed,
-  only,
-} from '../../sim/search/index.ts';
+import { explore, only } from '../../sim/search/index.ts';
 import type { Exploration, SearchStrategy } from '../../sim/search/index.ts';
-import { phases, phasesWithSeries } from '../../sim/search/phases/index.ts';
+import { phases } from '../../sim/search/phases/index.ts';
+import { phasesWith } from '../helpers/phases-variant.ts';
 import { slow } from '../helpers/slow.ts';
 
 interface State {
@@ -30,9 +24,10 @@ interface Setup {
 }
 
 const RUNS = 30;
+const phasesWithSeries = phasesWith('series');
 
 /** Searches a leader that throws when its buffer overflows. */
-function searched(strategy: SearchStrategy, setup: Setup): Exploration {
+function searched(strategy: SearchStrategy, setup: Setup, runs = RUNS): Exploration {
   const { places = Infinity, bounds, echoes = false, ballast = '' } = setup;
   type Sender = Pick<Effects<{ type: 'Echo' }, never>, 'send'>;
   const echo = (effects: Sender): void => effects.send('n1', { type: 'Echo' });
@@ -55,23 +50,17 @@ function searched(strategy: SearchStrategy, setup: Setup): Exploration {
     { protocol: './buffer.ts', cluster_config: { nodes: 1 }, bounds: { crashes: 0, ...bounds } },
     { protocol },
   );
-  return explore(searchOf(tested, { seed: '1', portfolio: only(strategy) }), { runs: RUNS });
+  return explore(searchOf(tested, { seed: '1', portfolio: only(strategy) }), { runs });
 }
 
-test('only later runs have series', () => {
-  const portfolio = { ...only(phases), later: [] };
-  const allotment = new Allotment(portfolio, '1');
-  const strategies = Array.from({ length: BLOCK }, (_, number) => allotment.strategyOf(number));
-  expect(strategies.indexOf(phasesWithSeries)).toBe(FIXED_RUNS);
-  expect(strategies.filter((one) => one !== phases)).toHaveLength((BLOCK - FIXED_RUNS) / 8);
-  const reported = strategies.map(({ name }, number) => needsMoreThanSeed(portfolio, number, name));
-  expect(reported).toEqual(strategies.map((one) => one === phasesWithSeries));
-});
-
 slow('only a series fills a buffer of 128', () => {
-  expect(searched(phases, { places: 128 }).found).toBeNull();
+  expect(searched(phasesWith('plain'), { places: 128 }).found).toBeNull();
   const { found } = searched(phasesWithSeries, { places: 128 });
   expect(found?.violation.message).toContain('overflow');
+});
+
+slow('some runs of `phases` have a series', () => {
+  expect(searched(phases, { places: 128 }, 1000).found).not.toBeNull();
 });
 
 slow('series reach a high bound on requests, and stop there', () => {

@@ -1,6 +1,6 @@
 /** No false alarm: clean Raft survives every strategy. */
 import { expect } from 'vitest';
-import { arms, explore, only } from '../../sim/search/index.ts';
+import { strategies, explore, only } from '../../sim/search/index.ts';
 import { amount } from '../helpers/amount.ts';
 import { raftSearch, type RaftSearch } from '../helpers/raft-search.ts';
 import { slow } from '../helpers/slow.ts';
@@ -15,14 +15,14 @@ const worlds: readonly RaftSearch[] = [
   { nodes: 4, clients: 2, options: { preVote: true, checkQuorum: true, maxEntriesPerAppend: 64 } },
 ];
 
-slow.each(arms.map((arm) => [arm.name, arm] as const))(
+slow.each(strategies.map((strategy) => [strategy.name, strategy] as const))(
   `%s finds nothing wrong with clean Raft in its share of ${EVENTS} events`,
-  (_name, arm) => {
+  (_name, strategy) => {
     let events = 0;
     // A budget of events ends only with a block of runs, which is many times the share.
-    for (let round = 0; events < EVENTS / arms.length; round++) {
+    for (let round = 0; events < EVENTS / strategies.length; round++) {
       for (const world of worlds) {
-        const search = raftSearch({ ...world, seed: `silent ${round}`, portfolio: only(arm) });
+        const search = raftSearch({ ...world, seed: `silent ${round}`, portfolio: only(strategy) });
         const result = explore(search, { runs: RUNS });
         expect(result.found).toBeNull();
         expect(result.events).toBeGreaterThan(0);

@@ -3,8 +3,7 @@ import { expect } from 'vitest';
 import type { AnyMessage, Invariant, Monitor, Protocol } from '../../sim/engine/index.ts';
 import { subject } from '../../sim/load/run/index.ts';
 import { searchFor } from '../../sim/pipeline/index.ts';
-import { SearchContext, SHARED_SEED } from '../../sim/search/index.ts';
-import { walks } from '../../sim/search/light/index.ts';
+import { explore } from '../../sim/search/index.ts';
 import { slow } from '../helpers/slow.ts';
 
 interface State {
@@ -62,12 +61,13 @@ function failingSeeds(first: 'header' | 'body', second: 'header' | 'body'): numb
     },
   };
   const scenario = { protocol: './record.ts', cluster_config: { nodes: 3 } };
-  const search = searchFor({ subject: subject(scenario, { protocol, invariants }), seed: '1' });
-  const runs = walks.begin(new SearchContext(search.makeWorld, search.scope, SHARED_SEED));
-  return SEEDS.filter((seed) => runs.run(seed).violation !== null);
+  const tested = subject(scenario, { protocol, invariants });
+  return SEEDS.filter(
+    (seed) => explore(searchFor({ subject: tested, seed: String(seed) }), { runs: 100 }).found,
+  );
 }
 
-slow('every seed finds a crash between two writes, although most worlds sync at once', () => {
+slow('every search finds a crash between two writes, although most worlds sync at once', () => {
   expect(failingSeeds('header', 'body')).toEqual(SEEDS);
   expect(failingSeeds('body', 'header')).toEqual([]);
 });

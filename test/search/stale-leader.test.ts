@@ -6,16 +6,16 @@ import { mutantScenario } from '../../sim/load/registry/mutant-scenarios.ts';
 import { catalogue, mutants } from '../../sim/load/registry/catalogue.ts';
 import { writeYaml } from '../../sim/scenario/write/yaml.ts';
 import {
-  BLOCK,
+  BATCH,
   Rng,
   explore,
   SearchContext,
   only,
   StaleLeader,
-  staleLeader,
   type Search,
 } from '../../sim/search/index.ts';
 import { driftClocks } from '../../sim/search/clocks.ts';
+import { takeover } from '../../sim/search/strategies/takeover.ts';
 import { amount } from '../helpers/amount.ts';
 import { slow } from '../helpers/slow.ts';
 import { raftSearch } from '../helpers/raft-search.ts';
@@ -29,7 +29,7 @@ function leases(id: string, isClean = false): Search {
   const options = { ...scenario.options, reads: 'lease' };
   const clean = { ...scenario, options, mutants: [], expect: 'holds' as const };
   const subject = subjectOf(writeYaml(isClean ? clean : scenario), 'leases.yaml', catalogue);
-  return searchOf(subject, { seed: 'leases', portfolio: only(staleLeader) });
+  return searchOf(subject, { seed: 'leases', portfolio: only(takeover) });
 }
 
 test('finds a lease that outlives its leader', () => {
@@ -37,14 +37,13 @@ test('finds a lease that outlives its leader', () => {
   expect(found?.violation.invariant).toBe('history/linearizable');
 });
 
-// One run in 2,000 finds it.
 slow('finds a promise that a restart forgets, while the leader counts on it', () => {
-  const { found } = explore(leases('lease-not-reset-on-restart'), { runs: 20 * BLOCK });
+  const { found } = explore(leases('lease-not-reset-on-restart'), { runs: 20 * BATCH });
   expect(found?.violation.invariant).toBe('history/linearizable');
 });
 
 slow('finds nothing wrong with leases whose clocks stay within the bound', () => {
-  const runs = amount(200, BLOCK);
+  const runs = amount(200, BATCH);
   const { found, events } = explore(leases('lease-no-vote-guard', true), { runs });
   expect(found).toBeNull();
   expect(events).toBeGreaterThanOrEqual(30 * runs);

@@ -53,6 +53,6 @@ test.each([
   ['a fault model', { allowed_faults: ['crash'] }, false],
   ['a protocol that assumes synchrony', { protocol: 'three-phase-commit' }, false],
 ])('the default search of %s has these runs: %s', (_, keys, has) => {
-  const { arms, later = [] } = search(keys).portfolio;
-  expect([...arms, ...later].some(({ arm }) => arm === stalls)).toBe(has);
+  const { shares } = search(keys).portfolio;
+  expect(shares.some(({ strategy }) => strategy === stalls)).toBe(has);
 });

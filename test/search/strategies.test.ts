@@ -1,21 +1,16 @@
 /** What defines each strategy, seen in its runs. */
 import { raftWorld } from '../helpers/worlds/raft.ts';
 import { describe, expect, test } from 'vitest';
-import { ChoiceClass, EventKind, type Enabled, type Strategy } from '../../sim/engine/index.ts';
+import { ChoiceClass, type Enabled, type Strategy } from '../../sim/engine/index.ts';
 import {
   abstractState,
   entryAt,
-  Follow,
   ordinaryWeights,
   Pct,
-  Pos,
-  Quorums,
   RandomWalk,
   Rng,
-  Rounds,
   SearchContext,
   swarmPlan,
-  TapeStrategy,
   weighted,
 } from '../../sim/search/index.ts';
 import { drawCore } from '../../sim/progress/core.ts';
@@ -44,11 +39,7 @@ function play(strategy: Strategy, look: Look): void {
 
 const all: readonly [string, (seed: number) => Strategy][] = [
   ['random-walk', (seed) => new RandomWalk(seed)],
-  ['follow', (seed) => new Follow(seed)],
-  ['rounds', (seed) => new Rounds(seed)],
-  ['quorums', (seed) => new Quorums(seed, 2)],
   ['pct', (seed) => new Pct(seed, scope.horizon)],
-  ['pos', (seed) => new Pos(seed, scope.horizon)],
 ];
 
 describe.each(all)('%s', (_name, create) => {
@@ -73,6 +64,19 @@ describe.each(all)('%s', (_name, create) => {
 });
 
 describe('random-walk', () => {
+  test('delivers the newest message more often than the oldest', () => {
+    let [newest, oldest] = [0, 0];
+    for (let seed = 0; seed < 40; seed++) {
+      play(new RandomWalk(seed), (choice, { ends }) => {
+        const deliveries = ends[ChoiceClass.deliver] as number;
+        if (deliveries < 3 || choice >= deliveries) return;
+        if (choice === deliveries - 1) newest++;
+        if (choice === 0) oldest++;
+      });
+    }
+    expect(newest).toBeGreaterThan(1.5 * oldest);
+  });
+
   test('picks classes by weight and members uniformly', () => {
     const ends = new Int32Array([4, 4, 6, 6, 6, 6, 6, 6, 6, 6]);
     const enabled = { ends, count: 6 } as unknown as Enabled;
@@ -98,86 +102,6 @@ describe('pct', () => {
       most = Math.max(most, strategy.changes);
     }
     expect(most).toBe(4);
-  });
-});
-
-describe('rounds', () => {
-  test('deliver until nothing is in flight when every link is open and no quota is set', () => {
-    let actions = 0;
-    for (let seed = 0; seed < 20; seed++) {
-      let open = true;
-      const strategy = new Rounds(seed);
-      play(strategy, (choice, { ends }) => {
-        const deliveries = ends[ChoiceClass.deliver] as number;
-        if (choice < deliveries) return;
-        // After a round without mask and quota, nothing is in flight.
-        if (open && strategy.begun > 1) expect(deliveries).toBe(0);
-        open = strategy.isUnhindered;
-        actions++;
-      });
-    }
-    expect(actions).toBeGreaterThan(100);
-  });
-
-  test('end a run after as many as were asked for', () => {
-    const strategy = new Rounds(5, 3);
-    let ended = 0;
-    play(strategy, (choice) => {
-      if (choice < 0) ended++;
-    });
-    expect(strategy.begun).toBe(3);
-    expect(ended).toBe(1);
-  });
-});
-
-describe('follow', () => {
-  test('delivers the newest message more often than any other', () => {
-    let [newest, oldest] = [0, 0];
-    for (let seed = 0; seed < 40; seed++) {
-      play(new Follow(seed), (choice, { ends }) => {
-        const deliveries = ends[ChoiceClass.deliver] as number;
-        if (deliveries < 3 || choice >= deliveries) return;
-        if (choice === deliveries - 1) newest++;
-        if (choice === 0) oldest++;
-      });
-    }
-    expect(newest).toBeGreaterThan(1.5 * oldest);
-  });
-});
-
-describe('pos', () => {
-  test('gives racing events new priorities, so one choice does not fix all later ones', () => {
-    // Without it, two runs of one seed would deliver equal backlogs in one order.
-    const orders = new Set<string>();
-    for (let seed = 0; seed < 50; seed++) {
-      const order: number[] = [];
-      play(new Pos(seed, scope.horizon), (choice, { ends }) => {
-        if (choice < (ends[ChoiceClass.deliver] as number)) order.push(choice);
-      });
-      orders.add(order.slice(0, 12).join());
-    }
-    expect(orders.size).toBeGreaterThan(45);
-  });
-});
-
-describe('quorums', () => {
-  slow('deliver within a bare majority, and include every node at some time', () => {
-    let messages = 0;
-    for (let seed = 0; seed < 20; seed++) {
-      const strategy = new Quorums(seed, 2);
-      const seen = new Set<number>();
-      play(strategy, (choice, enabled) => {
-        const active = [0, 1, 2].filter((node) => strategy.active[node] === 1);
-        expect(active).toHaveLength(2);
-        const event = enabled.at(choice);
-        if (event?.kind !== EventKind.message) return;
-        expect(active).toEqual([event.from, event.actor].toSorted((a, b) => a - b));
-        for (const node of active) seen.add(node);
-        messages++;
-      });
-      expect(seen.size).toBe(3);
-    }
-    expect(messages).toBeGreaterThan(500);
   });
 });
 
@@ -233,25 +157,5 @@ describe('random choices', () => {
       expect(new Set(drawCore(raftWorld({ nodes: 5 }), new Rng(seed))).size).toBe(3);
       expect(drawCore(raftWorld({ nodes: 4 }), new Rng(seed))).toHaveLength(3);
     }
-  });
-});
-
-describe('a tape', () => {
-  test('replays a run', () => {
-    const tape: number[] = [];
-    const field = context();
-    const strategy = new RandomWalk(21);
-    const choose = strategy.choose.bind(strategy);
-    strategy.choose = (enabled) => {
-      const choice = choose(enabled);
-      tape.push(choice);
-      return choice;
-    };
-    const first = field.copy(1, strategy);
-    field.play(first);
-    const again = field.copy(1, new TapeStrategy(tape));
-    field.play(again);
-    expect(again.counters).toEqual(first.counters);
-    expect(again.now).toBe(first.now);
   });
 });

@@ -3,11 +3,11 @@ import { describe, expect, test } from 'vitest';
 import { timed, type Invariant, type Monitor, type Protocol } from '../../sim/engine/index.ts';
 import { subject } from '../../sim/load/run/index.ts';
 import { searchOf } from '../../sim/pipeline/index.ts';
-import { BLOCK, explore, exploreBatch, faultless, only, Rng } from '../../sim/search/index.ts';
-import { SearchContext, StepNotes, strategiesOfSeed, worldOf } from '../../sim/search/index.ts';
+import { BATCH, explore, faultless, only, Rng } from '../../sim/search/index.ts';
+import { SearchContext, StepNotes, worldOf } from '../../sim/search/index.ts';
 import type { Found, Search } from '../../sim/search/index.ts';
 import { featuresOf } from '../../sim/search/turns/features.ts';
-import { seededTurns, turns } from '../../sim/search/turns/index.ts';
+import { turns } from '../../sim/search/turns/index.ts';
 import { Player } from '../../sim/search/turns/player.ts';
 import { LIMITS, Store } from '../../sim/search/turns/store.ts';
 import { followSteps } from '../../sim/trace/index.ts';
@@ -79,25 +79,6 @@ function combinationLock(): Search {
 }
 
 describe('turns', () => {
-  slow('builds on rare states that only the state shows, and records the whole way', () => {
-    const search = combinationLock();
-    const found = explore(search, { runs: BLOCK }).found as Found;
-    expect(found.violation.invariant).toBe('ticking/right');
-    const world = worldOf(search, found);
-    expect(followSteps(world, found.steps)).toMatchObject({ skipped: [], inexact: [] });
-    expect(world.violation).toEqual(found.violation);
-  });
-
-  slow('makes the same runs in a block whatever its worker did before', () => {
-    const search = raftSearch({ portfolio: only(turns), scope: { horizon: 10 } });
-    const endsFrom = (from: number): number[] => {
-      const ends: number[] = [];
-      exploreBatch({ ...search, count: ({ now }) => void ends.push(now) }, from, BLOCK + 100);
-      return ends.slice(-100);
-    };
-    expect(endsFrom(0)).toEqual(endsFrom(BLOCK));
-  });
-
   test('does not blame a protocol for what only a copy of its state does', () => {
     let wrongCopies = 0;
     const search = ticking(
@@ -125,21 +106,21 @@ describe('turns', () => {
   });
 });
 
-describe('a property', () => {
-  test('gets seeded-turns in place of turns', () => {
-    expect(strategiesOfSeed(only(turns), 'run', 1)).toEqual([seededTurns]);
-  });
-
-  slow('continues from rare states too, and the seed alone repeats the failure', () => {
-    const search = { ...combinationLock(), portfolio: only(seededTurns) };
-    const found = explore(search, { runs: 4 * BLOCK }).found as Found;
-    const notes = new StepNotes();
-    const again = seededTurns
-      .begin(contextOf(search))
-      .run(found.run, (world) => notes.watch(world));
-    expect(again.violation).toEqual(found.violation);
-    expect(notes.steps).toEqual(found.steps);
-  });
+describe('a long run', () => {
+  slow(
+    'builds on rare states that only the state shows, and the seed alone repeats the failure',
+    () => {
+      const search = combinationLock();
+      const found = explore(search, { runs: 4 * BATCH }).found as Found;
+      const notes = new StepNotes();
+      const again = turns.begin(contextOf(search)).run(found.run, (world) => notes.watch(world));
+      expect(again.violation).toEqual(found.violation);
+      expect(notes.steps).toEqual(found.steps);
+      const world = worldOf(search, found);
+      expect(followSteps(world, found.steps)).toMatchObject({ skipped: [], inexact: [] });
+      expect(world.violation).toEqual(found.violation);
+    },
+  );
 });
 
 describe('features', () => {

@@ -147,7 +147,7 @@ describe(PROGRESS, () => {
   const puts = (to: string, gap: string) =>
     [1, 2, 3, 4].flatMap((value) => [`request ${to} put x ${value}`, `run ${gap}`]);
 
-  test('leaves a scenario and a trace when the strategy liveness finds it', async () => {
+  test('leaves a scenario and a trace when the strategy stalls finds it', async () => {
     const failure = await failureOfSearch(log(waitsForAll), 'liveness');
     expect(failure.violation.invariant).toBe(PROGRESS);
     expectShrunk(failure, 0, 'options');
@@ -165,7 +165,7 @@ describe(PROGRESS, () => {
     ['a log that waits for a majority', log(named)],
     ['Raft', subject({ protocol: 'raft', cluster_config: { nodes: 3 }, ...named })],
   ])('holds for %s', async (_, scenario) => {
-    const target = { subject: scenario, seed: '1', strategy: 'liveness' };
+    const target = { subject: scenario, seed: '1', strategy: 'stalls' };
     expect((await search(target, { runs: 60 })).found).toBeNull();
   });
 

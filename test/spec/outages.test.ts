@@ -184,7 +184,8 @@ slow('--faults replaces the outages', async () => {
 
 test('a search keeps its strategies, and has the outages in a quarter of its worlds', () => {
   const searchOf = (more: object) => searchFor({ subject: subject(problem({}, more)), seed: '1' });
-  const namesOf = (more: object) => searchOf(more).portfolio.arms.map(({ arm }) => arm.name);
+  const namesOf = (more: object) =>
+    searchOf(more).portfolio.shares.map(({ strategy }) => strategy.name);
   expect(namesOf({})).toEqual(namesOf({ faults: [] }));
   const { makeWorld } = searchOf({});
   const pending = ['4', '5', '6', '7'].map((seed) => makeWorld(seed, timed).faultsPending);

@@ -1,13 +1,10 @@
 /** A search of programs gives single runs to its threads, and must end as one thread does. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test, vi } from 'vitest';
+import { expect, vi } from 'vitest';
 import { catalogue } from '../../sim/load/registry/index.ts';
 import { openScenario } from '../../sim/load/run/index.ts';
 import { search } from '../../sim/pipeline/index.ts';
-import { partAt } from '../../sim/pipeline/find/thread-parts.ts';
-import { BLOCK, defaultPortfolio, only } from '../../sim/search/index.ts';
-import { turns } from '../../sim/search/turns/index.ts';
 import { Pool } from '../../sim/support/threads/pool.ts';
 import { cliProcess, temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
@@ -24,18 +21,6 @@ function withJobs(jobs: number, args: readonly string[]): Record<string, unknown
   const flags = ['--seed', '1', '--json', '--out', folder, '--jobs', String(jobs)];
   return JSON.parse(cliProcess([...args, ...flags]).out) as Record<string, unknown>;
 }
-
-test('a block that learns is not divided', () => {
-  const division = { firstBlock: 0, runs: Infinity, isByRun: true };
-  const portfolio = { ...defaultPortfolio, blocks: [{ arm: turns, first: 7, every: 8 }] };
-  const first = 7 * BLOCK;
-  expect([first - 1, first, first + 1].map((i) => partAt(i, division, portfolio))).toEqual([
-    { from: first - 1, to: first },
-    { from: first, to: first + BLOCK },
-    { from: first + 1, to: first + 1 },
-  ]);
-  expect(partAt(0, { ...division, runs: 9 }, only(turns))).toEqual({ from: 0, to: 9 });
-});
 
 slow('a budget of work ends single runs where it ends a block', async () => {
   const start = vi.spyOn(Pool.prototype, 'left', 'get').mockReturnValue(0);

@@ -13,6 +13,7 @@ import { rangeMutants } from './mutants.ts';
 import { defaultOptions, type RangeOptions } from './options.ts';
 import { paperRules, switchedSteps, type AllRules } from './switches.ts';
 import { erase, nodeName } from '../../../sim/engine/index.ts';
+import { TOLERANCES } from '../../../sim/faults/index.ts';
 import type { ClusterFacts, ProtocolEntry, ScriptCommand } from '../../../sim/scenario/index.ts';
 import {
   innerProblems,
@@ -82,6 +83,7 @@ export const rangePartitioningEntry: ProtocolEntry = {
     const rules = withMutants<AllRules>(paperRules, rangeMutants, mutants);
     return erase(rangePartitioning(raftEntry.create([]), rules, switchedSteps(rules)));
   },
+  tolerates: TOLERANCES,
   optionsSchema,
   options,
   optionProblems,

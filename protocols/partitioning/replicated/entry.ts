@@ -1,6 +1,7 @@
 /** Registers replicated ranges for scenarios, with Raft as the protocol of every group. */
 import { z } from 'zod';
 import { erase, nodeName } from '../../../sim/engine/index.ts';
+import { TOLERANCES } from '../../../sim/faults/index.ts';
 import type {
   ClusterFacts,
   OptionProblem,
@@ -51,6 +52,7 @@ export const replicatedRangesEntry: ProtocolEntry = {
     const rules = withMutants<ReplicatedRules>(paperRules, replicatedMutants, mutants);
     return erase(switchedRanges(raftEntry.create([]), rules));
   },
+  tolerates: TOLERANCES,
   optionsSchema: ranges.optionsSchema
     .omit({ owners: true })
     .extend(ownSchema.shape)

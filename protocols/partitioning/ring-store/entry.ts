@@ -8,6 +8,7 @@ import { ownersOf } from './membership.ts';
 import { mutatedRing, ringMutants } from './mutants.ts';
 import { defaultOptions, type StoreOptions } from './state.ts';
 import { erase, nodeName } from '../../../sim/engine/index.ts';
+import { TOLERANCES } from '../../../sim/faults/index.ts';
 import type {
   ClusterFacts,
   OptionProblem,
@@ -53,6 +54,7 @@ export const consistentHashingEntry: ProtocolEntry = {
   name: 'consistent-hashing',
   description: 'Keys on a hash ring, replicated to the next nodes, with joins and leaves (Dynamo).',
   create: (mutants) => erase(mutatedRing(mutants)),
+  tolerates: TOLERANCES,
   optionsSchema,
   options,
   optionProblems,

@@ -13,6 +13,7 @@ import { commitMutants, mutatedCommit } from './mutants.ts';
 import { defaultOptions, type CommitOptions } from './options.ts';
 import { deadlockPolicies } from '../locking/deadlocks.ts';
 import { erase } from '../../../sim/engine/index.ts';
+import { TOLERANCES } from '../../../sim/faults/index.ts';
 import type { ClusterFacts, ProtocolEntry } from '../../../sim/scenario/index.ts';
 import { mutantEntry, nodeOption } from '../../common/entry.ts';
 import { attemptOptions, homeOptions, homesOf, nameProblems } from '../entry-options.ts';
@@ -69,6 +70,7 @@ export const twoPhaseCommitEntry: ProtocolEntry = {
   name: 'two-phase-commit',
   description: 'Transactions over shards: two-phase locking, two-phase commit, presumed abort.',
   create: (mutants) => erase(mutatedCommit(mutants)),
+  tolerates: TOLERANCES,
   optionsSchema,
   options,
   optionProblems: nameProblems,
@@ -87,6 +89,7 @@ export const threePhaseCommitEntry: ProtocolEntry = {
   description:
     'Two-phase commit with an extra phase: non-blocking under crashes, unsafe in a partition.',
   create: (mutants) => erase(mutatedThreePhase(mutants)),
+  tolerates: TOLERANCES,
   optionsSchema,
   options,
   optionProblems: nameProblems,

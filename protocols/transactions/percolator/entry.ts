@@ -5,6 +5,7 @@ import { percolatorProgress } from '../invariants/progress/percolator.ts';
 import { mutatedPercolator, percolatorMutants } from './mutants.ts';
 import { defaultOptions, type PercolatorOptions } from './state.ts';
 import { erase } from '../../../sim/engine/index.ts';
+import { TOLERANCES } from '../../../sim/faults/index.ts';
 import type { ClusterFacts, OptionProblem, ProtocolEntry } from '../../../sim/scenario/index.ts';
 import { mutantEntry, nodeOption } from '../../common/entry.ts';
 import { attemptOptions, homeOptions, homesOf, nameProblems } from '../entry-options.ts';
@@ -40,6 +41,7 @@ export const percolatorEntry: ProtocolEntry = {
   description:
     'Snapshot isolation over shards, with a timestamp oracle and locks stored in the rows.',
   create: (mutants) => erase(mutatedPercolator(mutants)),
+  tolerates: TOLERANCES,
   optionsSchema,
   options,
   optionProblems: (written, nodes) =>

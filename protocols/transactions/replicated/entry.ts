@@ -8,6 +8,7 @@ import { votesLast } from '../invariants/votes-last.ts';
 import { mutatedReplicated, replicatedMutants } from './mutants.ts';
 import type { ReplicatedOptions } from './state.ts';
 import { erase, nodeName, type Plain } from '../../../sim/engine/index.ts';
+import { TOLERANCES } from '../../../sim/faults/index.ts';
 import type { ClusterFacts, OptionProblem } from '../../../sim/scenario/index.ts';
 import type { ProtocolEntry, StatedPromises } from '../../../sim/scenario/index.ts';
 import {
@@ -66,6 +67,7 @@ export const replicatedCommitEntry: ProtocolEntry = {
   name: 'commit-over-raft',
   description: 'Non-blocking two-phase commit, with votes and decisions stored in Raft groups.',
   create: (mutants) => erase(mutatedReplicated(raftEntry.create([]), mutants)),
+  tolerates: TOLERANCES,
   optionsSchema,
   options,
   optionProblems,

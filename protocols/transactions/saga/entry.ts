@@ -5,6 +5,7 @@ import { sagaProgress } from '../invariants/progress/saga.ts';
 import { mutatedSaga, sagaMutants } from './mutants.ts';
 import { defaultOptions, type SagaOptions } from './state.ts';
 import { erase, merged } from '../../../sim/engine/index.ts';
+import { TOLERANCES } from '../../../sim/faults/index.ts';
 import type { ClusterFacts, ProtocolEntry } from '../../../sim/scenario/index.ts';
 import { mutantEntry } from '../../common/entry.ts';
 import { homeOptions, homesOf, nameProblems } from '../entry-options.ts';
@@ -42,6 +43,7 @@ export const sagaEntry: ProtocolEntry = {
   name: 'saga',
   description: 'Steps that commit one by one, and are compensated if a later one fails.',
   create: (mutants) => erase(mutatedSaga(mutants)),
+  tolerates: TOLERANCES,
   optionsSchema,
   options,
   optionProblems: nameProblems,

@@ -72,9 +72,7 @@ export function reviewJson(review: Review) {
     states: one.states.count,
     covered: coveredIn(one.happened),
     probes: Object.fromEntries(one.target.probes.map(({ id }) => [id, one.probes.get(id) ?? 0])),
-    arms: Object.fromEntries(
-      one.target.arms.map(({ name }) => [name, one.arms.get(name)?.runs ?? 0]),
-    ),
+    arms: Object.fromEntries(one.target.arms.map(({ name }) => [name, one.arms.get(name) ?? 0])),
   }));
   const [findings, gone] = [review.findings.map(findingJson), review.gone.map(plainJson)];
   return { ...about, verdict, ...counts, since, findings, gone, doubts, skipped, scenarios };

@@ -77,15 +77,15 @@ ${link('Open in the viewer', paths?.page)}${link('Scenario', paths?.scenario)}</
 }
 
 function coveragePart({ timeline, now, arms, scenarios }: Summary): Markup {
-  const ranked = [...arms].toSorted(([, a], [, b]) => b.runs - a.runs);
+  const ranked = [...arms].toSorted(([, a], [, b]) => b - a);
   const bands = ranked.map(([name]) => ({ name, countAt: (at: Point) => at.arms[name] ?? 0 }));
   const states = { name: 'states', countAt: (at: Point) => at.states };
   const heads = ['Runs', 'Events', 'Failing runs', 'CPU time'];
   const cells = ({ runs, events, failures, cpuMs }: Tally) =>
     [runs, events, failures].map(number).concat(timeText(cpuMs));
-  const byArm = ranked.map(([name, tally], index) => [
+  const byStrategy = ranked.map(([name, runs], index) => [
     markup`<i style="background:${colourOf(index)}"></i>${name}`,
-    ...cells(tally),
+    number(runs),
   ]);
   const byScenario = [...scenarios].map(([file, one]) => [
     file,
@@ -97,7 +97,7 @@ function coveragePart({ timeline, now, arms, scenarios }: Summary): Markup {
 ${now.states > 0 ? chart('Distinct final states', timeline, [states]) : ''}
 ${chart('Probes reached', timeline, [{ name: 'probes', countAt: ({ probes }) => probes }])}
 ${chart('Runs by strategy', timeline, bands)}</div>
-${tablePart(['Strategy', ...heads], byArm)}
+${tablePart(['Strategy', 'Runs'], byStrategy)}
 ${tablePart(['Scenario', ...heads, 'Final states', 'Probes'], byScenario)}`;
 }
 

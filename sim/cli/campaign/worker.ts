@@ -40,7 +40,7 @@ async function answer(manifest: Manifest, job: Job): Promise<WorkerReply> {
     const onRun = (): void => {
       if (performance.now() - heardAt >= ALIVE_MS) send({ type: 'alive' });
     };
-    return await perform(job, subject, onRun, manifest.strategy);
+    return await perform(job, subject, onRun);
   } catch (thrown) {
     const error = thrown instanceof RunError ? thrown.cause : thrown;
     const why = error instanceof Error ? error.message : String(error);

@@ -91,20 +91,19 @@ export function verdictLine(verdict: Verdict, extent: string, session: Session):
 }
 
 function explored({ totals, plan, failures }: SearchResult, columns: number): string {
-  const { runs, events, walks } = totals;
-  const alone = `; also ${count(walks, 'random walk')} through the handlers alone`;
+  const { runs, events } = totals;
   const made = `${count(runs, 'run')}, ${number(events)} events`;
   const until = failures.length > 0 ? ' up to the first failure' : '';
   const rows = [
-    ['Explored', `${made}${until}${walks === 0 ? '' : alone}`],
+    ['Explored', `${made}${until}`],
     ['Bounds', boundsText(plan.subject, searchFor(plan))],
   ] as const;
   return table(rows, undefined, columns);
 }
 
 function coverage({ totals, plan }: SearchResult): string {
-  const arms = [...totals.arms].toSorted(([, a], [, b]) => b.runs - a.runs);
-  const rows = arms.map(([name, { runs, events, hits }]) => {
+  const strategies = [...totals.strategies].toSorted(([, a], [, b]) => b.runs - a.runs);
+  const rows = strategies.map(([name, { runs, events, hits }]) => {
     const average = Math.round(events / runs);
     const found = hits === 0 ? '' : `, ${count(hits, 'violation')}`;
     return [name, `${count(runs, 'run')} of ${average} events on average${found}`] as const;

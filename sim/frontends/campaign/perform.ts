@@ -34,23 +34,14 @@ export const SHRINK_WORK = 3_600_000;
 /** A warning proves no bug, so its shrink takes less from the search. */
 const WARNING_WORK = SHRINK_WORK / 10;
 
-/**
- * `onRun` is called after each run, and before each shrink attempt. `strategy` is that of the whole
- * campaign, if the user has named one.
- */
-export async function perform(
-  job: Job,
-  written: Subject,
-  onRun: () => void,
-  strategy?: string,
-): Promise<JobResult> {
+/** `onRun` is called after each run, and before each shrink attempt. */
+export async function perform(job: Job, written: Subject, onRun: () => void): Promise<JobResult> {
   const isOutOfTime = () => {
     onRun();
     return Date.now() >= (job.until ?? Infinity);
   };
   const subject = withSettings(written, job.settings ?? {}, job.seed);
-  const isPickedStrategy = job.arm !== strategy;
-  const target = { subject, seed: job.seed, strategy: job.arm, isPickedStrategy };
+  const target = { subject, seed: job.seed, strategy: job.arm };
   if (job.warning !== undefined) {
     // Unlike a shrink it has no result so far, so it uses the campaign's overtime.
     const failure = await warningInSearch(target, job.warning.id, job.warning.run, () => {
@@ -64,8 +55,8 @@ export async function perform(
   }
   if (job.shrink === undefined) return confirmedBatch(job, target, written, onRun);
   const { run } = job.shrink;
-  // Repeat the batch from its first run, because a strategy may learn from earlier runs.
   const { shortest } = await find(target, {
+    from: run,
     runs: run + 1,
     followsThrough: true,
     isWanted: onlyRun(run, onRun),
@@ -167,7 +158,7 @@ async function runBatch(
   const { expectation } = subject.prepare(job.seed);
   const failures = new Map<string, Failure>();
   const violations = new Map<Failure, Violation>();
-  const { events, states, probes, tally, warnedIn, limited, runs } = await search(target, {
+  const totals = await search(target, {
     runs: job.runs,
     returnsAtLimit: true,
     isWanted(run, violation) {
@@ -190,11 +181,16 @@ async function runBatch(
       return false;
     },
   });
+  const { events, states, probes, tally, warnedIn, limited, runs } = totals;
   const limit = failures.size === 0 ? firstLimit(limited, runs) : null;
   if (limit !== null) throw limit.error;
   for (const [{ run, isExpected: isAccepted }, violation] of violations) {
     if (confirmation.isNeededFor(violation)) {
-      const { found } = await search(target, { runs: run + 1, isWanted: onlyRun(run, onRun) });
+      const { found } = await search(target, {
+        from: run,
+        runs: run + 1,
+        isWanted: onlyRun(run, onRun),
+      });
       const failed = found && failedRunOf(failureOf(subject, found));
       if (failed !== null) await confirmation.confirm({ ...failed, isAccepted });
     }
@@ -205,6 +201,7 @@ async function runBatch(
   return {
     type: 'played',
     events,
+    strategies: Object.fromEntries([...totals.strategies].map(([name, { runs }]) => [name, runs])),
     states: nodeKindOf(subject).showsRoles ? sampled(states, job.level) : [],
     probes: Object.fromEntries([...probes].filter(([, runs]) => runs > 0)),
     tally,

@@ -3,6 +3,7 @@
  * are applied in batch order regardless of when they arrive. Round r + 2 is planned when round r
  * completes, so workers can run round r + 1 while the slowest batch of round r finishes.
  */
+import { defaultPortfolio } from '../../search/index.ts';
 import { asPlayed, idOf, shrinkJob } from './records.ts';
 import type { Job, Manifest, JobResult, BatchResult, Target } from './records.ts';
 import { Share } from './shares.ts';
@@ -13,17 +14,11 @@ export type Action =
   | { readonly type: 'submit'; readonly job: Job; readonly isUrgent: boolean }
   | { readonly type: 'retire'; readonly file: string };
 
-interface StrategyPlan {
-  readonly name: string;
-  readonly share: Share;
-  runs: number;
-  events: number;
-}
-
 interface TargetPlan {
   readonly target: Target;
   readonly share: Share;
-  readonly arms: readonly StrategyPlan[];
+  runs: number;
+  events: number;
   readonly states: StateSample;
   readonly probes: Set<string>;
   /** For each kind of failure, the number of batches in which it occurred. */
@@ -37,7 +32,6 @@ interface TargetPlan {
 interface Batch {
   readonly job: Job;
   readonly plan: TargetPlan;
-  readonly arm: StrategyPlan;
   outcome: JobResult | null;
 }
 
@@ -45,7 +39,7 @@ interface Batch {
  * Starting and checking a run costs about as much as this many events, even if the run is empty.
  */
 const MIN_RUN_EVENTS = 50;
-/** Even with few runs, each scenario gets about this many batches, enough to try every strategy. */
+/** Even with few runs, each scenario gets about this many batches, so that all workers have some. */
 const MIN_BATCHES = 16;
 /** A scenario is dropped after this many consecutive batches are abandoned. */
 const MAX_LOST = 3;
@@ -92,20 +86,19 @@ export class Planner {
   }
 
   private round(): Action[] {
-    const { roundBatches, seed, shard } = this.manifest;
+    const { roundBatches, seed, shard, strategy = defaultPortfolio.name } = this.manifest;
     const stem = shard === null ? seed : `${seed}-${shard.index}of${shard.count}`;
     const plans = this.plans.filter((plan) => !isRetired(plan));
     const actions: Action[] = [];
     while (actions.length < roundBatches && this.runsLeft > 0 && plans.length > 0) {
       const plan = Share.next(plans);
-      const arm = Share.next(plan.arms);
       const { file, batchEvents } = plan.target;
-      const fitting = Math.ceil(batchEvents / Math.max(MIN_RUN_EVENTS, arm.events / arm.runs));
+      const fitting = Math.ceil(batchEvents / Math.max(MIN_RUN_EVENTS, plan.events / plan.runs));
       const runs = Math.min(fitting, this.batchRunsMax, this.runsLeft);
       const { level } = plan.states;
-      const job = { file, arm: arm.name, seed: `${stem}-${plan.batches++}`, runs, level };
+      const job = { file, arm: strategy, seed: `${stem}-${plan.batches++}`, runs, level };
       this.runsLeft -= runs;
-      this.open.set(idOf(job), { job, plan, arm, outcome: null });
+      this.open.set(idOf(job), { job, plan, outcome: null });
       actions.push({ type: 'submit', job, isUrgent: false });
     }
     return actions;
@@ -115,10 +108,9 @@ export class Planner {
 function planOf(target: Target): TargetPlan {
   return {
     target,
-    share: new Share(1),
-    arms: target.arms.map(({ name, weight, runEvents }) => {
-      return { name, share: new Share(weight), runs: 1, events: runEvents };
-    }),
+    share: new Share(),
+    runs: 1,
+    events: target.runEvents ?? MIN_RUN_EVENTS,
     states: new StateSample(),
     probes: new Set(),
     kinds: new Map(),
@@ -142,13 +134,13 @@ function lose({ plan, job }: Batch): Action[] {
  * a given failure has a run shrunk, and a common failure cannot use up the campaign's time. An
  * expected failure is shrunk only once.
  */
-function learn({ job: planned, plan, arm }: Batch, played: BatchResult): Action[] {
+function learn({ job: planned, plan }: Batch, played: BatchResult): Action[] {
   const job = asPlayed(planned, played);
   const { kinds, probes, states } = plan;
   const known = kinds.size + probes.size;
   plan.lostInRow = 0;
-  arm.runs += job.runs;
-  arm.events += played.events;
+  plan.runs += job.runs;
+  plan.events += played.events;
   for (const id of Object.keys(played.probes)) probes.add(id);
   const actions = played.failures.flatMap((failure): Action[] => {
     const seen = (kinds.get(failure.kind) ?? 0) + 1;
@@ -164,6 +156,5 @@ function learn({ job: planned, plan, arm }: Batch, played: BatchResult): Action[
   const ofStates = states.take(played.states, job.level) / 2;
   const novelty = kinds.size + probes.size > known ? 1 : ofStates;
   plan.share.reward(novelty);
-  arm.share.reward(novelty);
   return actions;
 }

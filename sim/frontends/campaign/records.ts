@@ -36,8 +36,10 @@ const target = z.object({
   expectsViolation: z.boolean(),
   /** The batch size. It is measured in events so that it is the same on every machine. */
   batchEvents: whole,
-  /** The search strategies. `runEvents` is an estimate until runs have been measured. */
-  arms: z.array(z.object({ name: text, weight: whole, runEvents: whole })),
+  /** The events of a run, as estimated before any is measured. Older campaigns lack it. */
+  runEvents: whole.exactOptional(),
+  /** The strategies that get runs. */
+  arms: z.array(z.object({ name: text })),
   probes: z.array(z.object({ id: text, title: text })),
   /** A description of the limits of a run. */
   bounds: text,
@@ -85,6 +87,7 @@ const warned = z.object({ id: text, run: whole });
 
 export const jobSchema = z.object({
   file: text,
+  /** The name of its strategy, or `portfolio`. */
   arm: text,
   seed: text,
   runs: whole,
@@ -124,6 +127,8 @@ const failure = z.object({
 const played = z.object({
   type: z.literal('played'),
   events: whole,
+  /** The runs of each strategy. In older campaigns, the job's strategy has had them all. */
+  strategies: z.record(text, whole).exactOptional(),
   states: z.array(whole),
   probes: z.record(text, whole),
   tally: z.record(text, z.number()).optional(),

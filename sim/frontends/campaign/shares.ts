@@ -1,4 +1,4 @@
-/** Stride scheduling, in which a holder that recently found something new gets more turns. */
+/** Stride scheduling, in which a holder that recently found something new gets more batches. */
 
 /** The largest factor by which a reward can increase a share. */
 const MAX_BOOST = 4;
@@ -6,19 +6,14 @@ const MAX_BOOST = 4;
 const DECAY = 0.875;
 
 export class Share {
-  private readonly weight: number;
   private heat = 0;
   private pass = 0;
 
-  constructor(weight: number) {
-    this.weight = weight;
-  }
-
-  /** Picks the holder with the fewest turns relative to its weight. The first one wins ties. */
+  /** Picks the holder with the fewest batches relative to its share. The first one wins ties. */
   static next<Holder extends { readonly share: Share }>(all: readonly Holder[]): Holder {
     const next = all.reduce((best, one) => (one.share.pass < best.share.pass ? one : best));
     const { share } = next;
-    share.pass += 1 / (share.weight * (1 + (MAX_BOOST - 1) * share.heat));
+    share.pass += 1 / (1 + (MAX_BOOST - 1) * share.heat);
     return next;
   }
 

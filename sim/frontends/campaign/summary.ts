@@ -26,7 +26,8 @@ export interface Tally {
 /** The totals of one scenario. */
 export interface Coverage extends Tally {
   readonly target: Target;
-  readonly arms: Map<string, Tally>;
+  /** The number of runs per strategy. */
+  readonly arms: Map<string, number>;
   readonly states: StateSample;
   /** For each probe that was reached, the number of runs that reached it. */
   readonly probes: Map<string, number>;
@@ -55,7 +56,7 @@ const MAX_POINTS = 200;
 export class Summary {
   readonly manifest: Manifest;
   readonly total = emptyTally();
-  readonly arms = new Map<string, Tally>();
+  readonly arms = new Map<string, number>();
   /** Keyed by scenario file. */
   readonly scenarios = new Map<string, Coverage>();
   readonly findings = new Findings();
@@ -107,7 +108,7 @@ export class Summary {
       runs: this.total.runs,
       states: scenarios.reduce((sum, { states }) => sum + states.count, 0),
       probes: scenarios.reduce((sum, { probes }) => sum + probes.size, 0),
-      arms: Object.fromEntries([...this.arms].map(([name, { runs }]) => [name, runs])),
+      arms: Object.fromEntries(this.arms),
     };
   }
 
@@ -135,12 +136,10 @@ export class Summary {
   }
 
   private count(coverage: Coverage, job: Job, played: BatchResult): void {
-    const ofArm = [this.arms, coverage.arms].map((arms) => {
-      const tally = arms.get(job.arm) ?? emptyTally();
-      arms.set(job.arm, tally);
-      return tally;
-    });
-    for (const tally of [this.total, coverage, ...ofArm]) {
+    for (const [name, runs] of Object.entries(played.strategies ?? { [job.arm]: job.runs })) {
+      for (const { arms } of [this, coverage]) arms.set(name, (arms.get(name) ?? 0) + runs);
+    }
+    for (const tally of [this.total, coverage]) {
       tally.runs += job.runs;
       tally.events += played.events;
       tally.cpuMs += played.cpuMs;

@@ -8,16 +8,9 @@ import { maskedValue, secretHider } from '../../support/io/index.ts';
 import { scenarioCode } from './code.ts';
 import type { Target } from './records.ts';
 
-/**
- * A portfolio divides runs, and gives few to slow strategies. A campaign divides time, so they need
- * more weight.
- */
-const LEAST_WEIGHT = 25;
-/** A scout has no weight in a portfolio. This is that of a plain strategy of the engine. */
-const SCOUT_WEIGHT = 100;
 /** A timed run is roughly this many times longer than an untimed one. */
 const TIMED = 20;
-const timedArms = ['swarm', 'crashes', 'timelines', 'aimed', 'paced', 'leader-changes'];
+const TIMED_STRATEGIES = ['swarm', 'crashes', 'timelines', 'aimed', 'paced', 'leader-changes'];
 
 export async function targetOf(
   file: string,
@@ -27,25 +20,16 @@ export async function targetOf(
 ): Promise<Target> {
   const target = { subject, seed, ...(strategy !== undefined && { strategy }) };
   const search = searchFor(target);
-  const { arms, later = [], bySeed, scout, blocks } = search.portfolio;
+  const names = search.portfolio.shares.map((share) => share.strategy.name);
+  const isTimed = names.every((name) => TIMED_STRATEGIES.includes(name));
   return {
     file,
     name: subject.scenario.name,
     code: await scenarioCode(file),
     expectsViolation: expectsViolation({ subject, seed }),
     batchEvents: nodeKindOf(subject).budgets.batch,
-    arms: [
-      // A short campaign reaches only the first strategies, and final reads need this one.
-      ...(bySeed ? [bySeed] : []),
-      ...arms.filter(({ arm }) => arm !== bySeed?.arm),
-      ...(scout ? [{ arm: scout, weight: SCOUT_WEIGHT }] : []),
-      ...later,
-      ...blocks.map(({ arm }) => ({ arm, weight: 0 })),
-    ].map(({ arm, weight }) => ({
-      name: arm.name,
-      weight: Math.max(LEAST_WEIGHT, weight),
-      runEvents: search.scope.horizon * (timedArms.includes(arm.name) ? TIMED : 1),
-    })),
+    runEvents: search.scope.horizon * (isTimed ? TIMED : 1),
+    arms: names.map((name) => ({ name })),
     probes: (search.probes ?? []).map(({ id, title }) => ({ id, title })),
     bounds: boundsText(subject, search),
     scenario: forReports(subject.scenario),

@@ -1,6 +1,6 @@
 /**
  * A fast-check arbitrary for schedules. fast-check picks the seed of a run, as it does for `schism
- * search`, and the value stands for the runs that the default search can make from that seed.
+ * search`, and the value is the run that the search makes from that seed.
  */
 import * as fc from 'fast-check';
 import type { Subject } from '../../load/run/index.ts';
@@ -24,7 +24,7 @@ import { SeededRuns } from './seeded-runs.ts';
 export interface SchedulesOptions extends PropertyOptions {
   /** The name of one search strategy. Default: the portfolio of `schism search`. */
   readonly strategy?: string;
-  /** Your own mix of strategies, in place of `strategy`. Its `blocks` that learn get no run. */
+  /** Your own mix of strategies, in place of `strategy`. */
   readonly portfolio?: Portfolio;
   /** Replaces the scenario's `machine`. It applies to programs only. */
   readonly machine?: ScenarioInput['machine'];

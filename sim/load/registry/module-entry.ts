@@ -21,6 +21,7 @@ import {
   firstObservations,
 } from './own-defaults.ts';
 import { observesRaft, withRaft } from './own-raft.ts';
+import { TOLERANCES } from '../../faults/index.ts';
 import { plainInvariants } from '../../rules/index.ts';
 
 /** Converts a module's exports to a catalogue entry, or returns an error message. */
@@ -31,6 +32,7 @@ export function entryOf(name: string, module: Module, known: Catalogue): Protoco
   if (isObject(entry) && 'create' in entry && 'options' in entry) {
     const missing = lacking(entry, entryParts);
     if (missing !== null) return `the "entry" of the module ${name} has no ${missing}`;
+    if (!tolerated.safeParse(entry['tolerates']).success) return wrongTolerances(name);
     const guarded = guardedEntry(name, { ...(entry as unknown as ProtocolEntry), name });
     return withChecks(guarded, { isRaft: false, statesConsistency: true });
   }
@@ -165,6 +167,8 @@ function wrap(name: string, protocol: AnyProtocol, module: Module): ProtocolEntr
       'or an object that maps titles to functions of the nodes'
     );
   }
+  const tolerates = tolerated.safeParse(module['tolerates']).data;
+  if (tolerates === undefined) return wrongTolerances(name);
   const defaults = isObject(module['defaultOptions']) ? module['defaultOptions'] : {};
   const fields = Object.keys(defaults).map((field) => [field, like(defaults[field])] as const);
   return {
@@ -176,12 +180,19 @@ function wrap(name: string, protocol: AnyProtocol, module: Module): ProtocolEntr
     consistency: 'eventual',
     invariants: guardedInvariants(name, invariants as Invariant[]),
     mutants: [],
+    tolerates,
   };
+}
+
+const tolerated = z.array(z.enum(TOLERANCES)).default([]);
+
+function wrongTolerances(name: string): string {
+  return `the module ${name}: "tolerates" must be a list of some of ${TOLERANCES.join(', ')}`;
 }
 
 /**
  * A modified built-in protocol inherits the original's options and invariants. It does not inherit
- * the mutants or the assumptions of exhaustive search, which depend on the original's rules.
+ * the mutants, the tolerances or the assumptions of exhaustive search, which depend on its rules.
  */
 function inheriting(own: ProtocolEntry, known: Catalogue): ProtocolEntry {
   const protocol = own.create([]);
@@ -191,7 +202,7 @@ function inheriting(own: ProtocolEntry, known: Catalogue): ProtocolEntry {
   const invariants = [...guardedInvariants(own.name, kept), ...own.invariants];
   const entry = { ...original, name: own.name, create: () => protocol, invariants, mutants: [] };
   delete entry.exhaustion;
-  return entry;
+  return { ...entry, tolerates: own.tolerates ?? [] };
 }
 
 /**

@@ -4,8 +4,8 @@ import { mayLie, nodeKindOf } from '../../scenario/index.ts';
 import type { Search } from '../../search/index.ts';
 import { formatDuration } from '../../support/values/index.ts';
 
-/** These strategies, and their variants, have wider bounds of their own. */
-const WIDER = ['phases', 'restarts', 'attack', 'reigns', 'turns', 'adversary'];
+/** These strategies have wider bounds of their own. */
+const WIDER = ['phases', 'attack', 'reigns', 'turns', 'adversary'];
 
 export function boundsText(subject: Subject, search: Search): string {
   const stated = Object.entries(subject.scenario.bounds ?? {}).map(([name, n]) => `${name}=${n}`);
@@ -42,8 +42,8 @@ function usualText(subject: Subject, { scope, portfolio }: Search): string {
       bounds.epochs === undefined &&
       `epochs (terms, ballots or views) up to ${maxEpoch}`,
   ].filter((text) => text !== false);
-  const names = [...portfolio.arms, ...(portfolio.later ?? [])].map(({ arm }) => arm.name);
-  const wider = WIDER.filter((name) => names.some((one) => one.includes(name)));
+  const names = portfolio.shares.map(({ strategy }) => strategy.name);
+  const wider = WIDER.filter((name) => names.includes(name));
   if (scope.hasOnlyCommands === true && names.includes('random-walk')) wider.push('random-walk');
   const further =
     wider.length === 0 ? '' : `; these strategies may exceed that: ${wider.join(', ')}`;

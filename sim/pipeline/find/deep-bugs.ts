@@ -1,9 +1,8 @@
 /** Whether a test gets the parts of a search that aim at deep bugs: the read probe and faults. */
 import type { ExtraFault } from '../../faults/index.ts';
-import { catalogue as builtIns } from '../../load/registry/index.ts';
 import { draftOf, type Subject } from '../../load/run/index.ts';
-import { classKind, mayLie, nodeKindOf } from '../../scenario/index.ts';
-import { LINEARIZABLE, LONG_OUTAGE_US, type AboutWorld } from '../../search/index.ts';
+import { classKind, nodeKindOf } from '../../scenario/index.ts';
+import { LINEARIZABLE, LONG_OUTAGE_US } from '../../search/index.ts';
 
 /**
  * Whether one node's answer to a read must be linearizable. A client of the protocol's own may
@@ -20,15 +19,13 @@ export function probesReads(subject: Subject, seed: string): boolean {
   return !expectsOther && world.invariants.some(({ id }) => id === LINEARIZABLE);
 }
 
-/** A user's protocol gets them on request, because a right backoff may outlast its deadline. */
-export function totalOutagesOf(subject: Subject): AboutWorld['totalOutages'] {
+/** A right backoff may outlast a deadline, so a protocol must declare that it tolerates them. */
+export function hasTotalOutages(subject: Subject): boolean {
   const { scenario, catalogue } = subject;
-  if (scenario.programs !== undefined) return undefined;
-  const { total_outages: stated, protocol, network_assumptions: network } = scenario;
-  if (stated !== undefined) return stated ? 'asked' : undefined;
-  if (hasFaultsOfClass(subject) && !mayLie(network)) return 'asked';
-  const isBuiltIn = catalogue.protocols.get(protocol) === builtIns.protocols.get(protocol);
-  return isBuiltIn ? 'default' : undefined;
+  if (scenario.programs !== undefined) return false;
+  const { total_outages: stated, protocol } = scenario;
+  const isDeclared = catalogue.protocols.get(protocol)?.tolerates?.includes('total-outages');
+  return stated ?? (isDeclared === true || hasFaultsOfClass(subject));
 }
 
 export function extraFaultsOf(subject: Subject): ExtraFault[] {

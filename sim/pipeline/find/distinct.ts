@@ -1,7 +1,6 @@
 /** Goes on after the first failure, which may hide the one that matters more. */
 import { setAside, FINAL_CHECK, type Violation, failureId } from '../../engine/index.ts';
 import { HALF_OPEN, nodeKindOf } from '../../scenario/index.ts';
-import { BLOCK } from '../../search/index.ts';
 import { isBehindCrash, surviving } from './behind-crash.ts';
 import { minimizeFound, shrinkLimits, type FindOptions } from './find.ts';
 import { pastWarnings } from './early-warnings.ts';
@@ -148,20 +147,14 @@ function insert(failures: ShrunkFailure[], one: ShrunkFailure): boolean {
 
 /** The next wanted failure within `options.runs` runs after the run `after`. */
 async function searchAfter(target: Target, after: number, options: FindOptions) {
-  const { hasConsecutiveSeeds = false, seed } = target;
-  // A search can begin only at a block, but consecutive seeds can begin anywhere.
-  const [skipped, firstBlock] = hasConsecutiveSeeds
-    ? [after + 1, 0]
-    : [0, Math.floor(after / BLOCK) + 1];
-  const from = hasConsecutiveSeeds ? { ...target, seed: String(Number(seed) + skipped) } : target;
   const { onProgress: _, jobs, ...rest } = options;
-  const totals = await search(from, {
+  const totals = await search(target, {
     ...rest,
     // These few runs may cost less than the start of a worker.
     ...(jobs && { jobs: { ...jobs, isLazy: true } }),
-    firstBlock,
-    runs: firstBlock * BLOCK + options.runs,
+    from: after + 1,
+    runs: after + 1 + options.runs,
   }).catch(setAside);
   if (!totals?.found) return null;
-  return { found: { ...totals.found, run: skipped + totals.found.run }, runs: totals.runs };
+  return { found: totals.found, runs: totals.runs };
 }

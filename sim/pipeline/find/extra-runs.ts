@@ -55,7 +55,7 @@ export function* extraRuns(shortfall: Shortfall): Generator<void, Found | null> 
     if (played === null) break;
     addTally(tally, played.tally ?? {});
     // By itself, the strategy of an aim would inject other faults.
-    if (played.found !== null) return { ...played.found, arm: defaultPortfolio.name };
+    if (played.found !== null) return { ...played.found, strategy: defaultPortfolio.name };
     work += played.work ?? played.events;
   }
   return null;

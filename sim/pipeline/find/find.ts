@@ -1,6 +1,6 @@
 /** Searches for a failure, shrinks it, and optionally tries further failures. */
 import { setAside, failureId } from '../../engine/index.ts';
-import { BLOCK, type Found } from '../../search/index.ts';
+import { BATCH, type Found } from '../../search/index.ts';
 import { during } from '../../support/io/index.ts';
 import { failureOf } from '../failure.ts';
 import type { Failure } from '../../play/index.ts';
@@ -57,8 +57,7 @@ export async function shrinkFound(
   const first = options.triesShorterRun
     ? await withFewFaults(target, found, options)
     : await minimizeFound(target, found, options);
-  const next = Math.floor(found.run / BLOCK) + 1;
-  const improved = await improve(first, target, next, options);
+  const improved = await improve(first, target, found.run + 1, options);
   const best = options.triesShorterRun
     ? await orShorter(improved, target, totals, options)
     : improved;
@@ -93,7 +92,9 @@ async function withFewFaults(
   let other = null as ShrunkFailure | null;
   async function shrinkAnother(work: number): Promise<ShrunkFailure | null> {
     const next = await anotherRun(target, found, work, () => mustEnd(options)).catch(setAside);
-    return next && minimizeFound(target, { ...next, run: found.run, arm: found.arm }, options);
+    return (
+      next && minimizeFound(target, { ...next, run: found.run, strategy: found.strategy }, options)
+    );
   }
   async function replaceTangled(work: number): Promise<ShrunkFailure | null> {
     other = await shrinkAnother(work);
@@ -130,7 +131,7 @@ async function orShorter(
   // The search is repeated by the run that has led here.
   const other = await minimizeFound(
     target,
-    { ...sooner, run: found.run, arm: found.arm },
+    { ...sooner, run: found.run, strategy: found.strategy },
     { ...options, shrink },
   );
   return isBetter(other, first, toldLength) ? other : first;
@@ -141,31 +142,31 @@ function toldLength(one: ShrunkFailure): number {
 }
 
 /**
- * Searches from `firstBlock` on for other runs with the same failure, and keeps the shortest.
+ * Searches from the run `from` on for other runs with the same failure, and keeps the shortest.
  * Removing events cannot undo a detour that a run took; another run may not have taken it.
  */
 export async function improve(
   first: ShrunkFailure,
   target: Target,
-  firstBlock: number,
+  from: number,
   options: Omit<FindOptions, 'runs'>,
 ): Promise<ShrunkFailure> {
   const { attempts = 1, signal } = options;
   const id = failureId(first.failure.violation);
   const lengths = [...(first.lengths ?? [])];
   // Further failures should be about as frequent, so a few times the runs of the first suffice.
-  const runs = (firstBlock + Math.max(32, 4 * firstBlock) * (attempts - 1)) * BLOCK;
+  const runs = from + Math.max(32 * BATCH, 4 * from) * (attempts - 1);
   let best = first;
-  for (let next = firstBlock; lengths.length < attempts;) {
+  for (let next = from; lengths.length < attempts;) {
     if (signal?.aborted === true || options.isOutOfTime?.() === true) break;
-    const further = { ...options, firstBlock: next, runs, returnsAtLimit: true };
+    const further = { ...options, from: next, runs, returnsAtLimit: true };
     const found = (await search(target, further).catch(setAside))?.found;
     if (!found) break;
-    next = Math.floor(found.run / BLOCK) + 1;
+    next = found.run + 1;
     if (failureId(found.violation) !== id) continue;
     // The search is repeated by the run that has led here.
-    const { run, arm } = first.found ?? found;
-    const other = await minimizeFound(target, { ...found, run, arm }, options);
+    const { run, strategy } = first.found ?? found;
+    const other = await minimizeFound(target, { ...found, run, strategy }, options);
     if (other.shrunk === null) continue;
     lengths.push(lengthOf(other));
     if (isBetter(other, best)) best = other;

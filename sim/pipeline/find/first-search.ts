@@ -40,7 +40,7 @@ export async function searchFirst(
   await finder.beforeSearch();
   const watched: SearchOptions = {
     ...options,
-    afterPart: (soFar) => finder.afterBlock(soFar),
+    afterPart: (soFar) => finder.afterBatch(soFar),
     onWorld(world, run) {
       // A run has its first pause soon after its start.
       startMs ??= world.config.startSeed === undefined ? 0 : deadline.spentMs();

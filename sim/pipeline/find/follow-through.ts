@@ -7,7 +7,7 @@ import { setAside, aside, isEventual, unlessKnown, type Violation } from '../../
 import { subjectOf, tryChanged, type Subject } from '../../load/run/index.ts';
 import type { WrongStep } from '../../report/index.ts';
 import { checksOnlyListed, mayLie, removing, setting } from '../../scenario/index.ts';
-import { BLOCK, type Found, type IsWanted } from '../../search/index.ts';
+import type { Found, IsWanted } from '../../search/index.ts';
 import { followPrepared, type Trace } from '../../trace/index.ts';
 import { onDemandWarningsIn, passableIn, pastWarnings, warningsIn } from './early-warnings.ts';
 import { attackedAfter } from './search-harm.ts';
@@ -85,7 +85,7 @@ export async function followThrough(
     attacked ?? (await searchFrom(target, isKept ? 0 : first.run, limits).catch(setAside));
   if (harm === null) return { ...unchanged, runs };
   // The search is repeated by the run that has led here.
-  return { target, found: { ...harm, run: first.run, arm: first.arm }, runs };
+  return { target, found: { ...harm, run: first.run, strategy: first.strategy }, runs };
 }
 
 /** Earlier runs had no violation, so the search for harm begins at the run of the warning. */
@@ -94,16 +94,7 @@ async function searchFrom(
   run: number,
   limits: Omit<SearchOptions, 'runs'>,
 ): Promise<Found | null> {
-  if (target.hasConsecutiveSeeds === true) {
-    const seed = String(Number(target.seed) + run);
-    return (await search({ ...target, seed }, { ...limits, ...FRESH })).found;
-  }
-  const firstBlock = Math.floor(run / BLOCK);
-  const runs = firstBlock * BLOCK + FRESH.runs;
-  const fresh = await search(target, { ...limits, ...FRESH, firstBlock, runs });
-  if (fresh.found !== null || fresh.runs > run % BLOCK) return fresh.found;
-  // The runs before it in its block have used up the work.
-  return (await search(target, { ...limits, firstBlock, runs: run + 1 })).found;
+  return (await search(target, { ...limits, ...FRESH, from: run, runs: run + FRESH.runs })).found;
 }
 
 /** Lies stall or crash a protocol that does not tolerate them, but the point is its safety. */

@@ -1,6 +1,6 @@
 /** A search goes on after a run that reaches a limit of Schism, unless many runs do. */
 import { NotSimulatedError } from '../../engine/index.ts';
-import { BLOCK } from '../../search/index.ts';
+import { BATCH } from '../../search/index.ts';
 import { number, type RunError } from '../../support/io/index.ts';
 
 export interface LimitedRun {
@@ -24,13 +24,13 @@ export function limitedRun(run: number, error: RunError): LimitedRun {
 }
 
 /**
- * Whether the last of these runs ends the search at once. Only the runs of its own block count,
- * because the thread that performs a block knows no others.
+ * Whether the last of these runs ends the search at once. Only the runs of its own batch count,
+ * because the thread that performs a batch knows no others. The search has begun at `from`.
  */
-export function endsSearch(limited: readonly LimitedRun[]): boolean {
-  const last = limited.at(-1)?.run ?? 0;
-  const inBlock = limited.filter(({ run }) => run >= last - (last % BLOCK)).length;
-  return inBlock >= (inBlock === last + 1 ? MOST_AT_START : MOST_LIMITED_RUNS);
+export function endsSearch(limited: readonly LimitedRun[], from = 0): boolean {
+  const last = limited.at(-1)?.run ?? from;
+  const inBatch = limited.filter(({ run }) => run >= last - ((last - from) % BATCH)).length;
+  return inBatch >= (inBatch === last + 1 - from ? MOST_AT_START : MOST_LIMITED_RUNS);
 }
 
 /** The first of the limited runs among these `runs`. Its error gets both numbers. */

@@ -8,7 +8,10 @@ import { xorshift128plus } from 'pure-rand/generator/xorshift128plus';
 import { finish, mix, mixString } from '../../engine/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { nodeKindOf, searchedModelOf } from '../../scenario/index.ts';
-import { BLOCK, shapeOf, type Search } from '../../search/index.ts';
+import { shapeOf, type Search } from '../../search/index.ts';
+
+/** fast-check needs n steps to skip to its nth value, so each block of runs has its own seed. */
+const BLOCK = 1024;
 
 /** The arguments that make `fc.assert` start at a given run. */
 export interface FastCheckPlace {
@@ -29,7 +32,6 @@ export function integerSeed(seed: string): number {
     : finish(mixString(0x6663, seed));
 }
 
-/** Each block has its own seed, because fast-check needs n steps to skip to its nth value. */
 export function fastCheckPlace(searchSeed: string, run: number): FastCheckPlace {
   const block = Math.floor(run / BLOCK);
   const first = integerSeed(searchSeed);

@@ -1,12 +1,14 @@
 /** Connects a search to `HarmSearch`: it plays the further runs, and records one that fails. */
 import { unlessKnown } from '../../engine/index.ts';
 import { perSubject, type Subject } from '../../load/run/index.ts';
-import { beginRuns, defaultPortfolio, FIXED_RUNS, recordRun, Rng } from '../../search/index.ts';
-import { SearchContext, SHARED_SEED } from '../../search/index.ts';
+import { defaultPortfolio, recordRun, Rng, Runner } from '../../search/index.ts';
 import type { Found, IsWanted, Search, SearchStrategy } from '../../search/index.ts';
 import { failureOf } from '../failure.ts';
 import { searchFor, type Target } from '../target.ts';
 import { HarmSearch, type EndedRun, type Player } from './harm.ts';
+
+/** The attacks of a search share one budget, so they follow only runs of its first thread. */
+const ATTACKED_RUNS = 256;
 
 interface FurtherRun extends EndedRun {
   /** Its failure, as that of the search's run with this number. */
@@ -16,22 +18,22 @@ interface FurtherRun extends EndedRun {
 class SearchPlayer implements Player<FurtherRun> {
   /** The events of all its runs so far. */
   events = 0;
-  private readonly contextOf: (subject: Subject) => SearchContext;
+  private readonly runnerOf: (subject: Subject) => Runner;
 
   constructor(target: Target, { scope }: Search) {
-    this.contextOf = perSubject((subject) => {
+    this.runnerOf = perSubject((subject) => {
       const { makeWorld } = searchFor({ ...target, subject });
-      return new SearchContext(makeWorld, scope, SHARED_SEED);
+      return new Runner({ makeWorld, scope });
     });
   }
 
-  play(subject: Subject, arm: SearchStrategy, runSeed: number): FurtherRun {
-    const context = this.contextOf(subject);
-    const played = context.supervised(() => beginRuns(arm, context).run(runSeed));
+  play(subject: Subject, strategy: SearchStrategy, runSeed: number): FurtherRun {
+    const runner = this.runnerOf(subject);
+    const played = runner.run(strategy, runSeed);
     this.events += played.events;
     const violation = unlessKnown(played.violation);
     const foundIn = (run: number): Found | null =>
-      violation && recordRun(context, { run, runSeed, arm, played }, violation);
+      violation && recordRun(runner, { run, runSeed, strategy, played }, violation);
     return {
       violation,
       world: played.world,
@@ -46,19 +48,19 @@ class SearchPlayer implements Player<FurtherRun> {
 
 /** Lets the first runs of a default search attack from the wrong steps that fail no test. */
 export function withAttacks(target: Target, search: Search, aimedBy?: Subject): Search {
-  const { subject, strategy = defaultPortfolio.name } = target;
+  const { subject, strategy: named = defaultPortfolio.name } = target;
   const { seeksShows, stop_at_warning: warning } = subject.scenario;
   // These searches have chosen their runs, or look for something other than harm.
-  if (strategy !== defaultPortfolio.name || seeksShows || warning !== undefined) return search;
+  if (named !== defaultPortfolio.name || seeksShows || warning !== undefined) return search;
   const player = new SearchPlayer(target, search);
   const harms = new HarmSearch(subject, player, aimedBy);
   return {
     ...search,
-    afterPass({ run, runSeed, arm, played: { world } }) {
-      if (run >= FIXED_RUNS) return null;
+    afterPass({ run, runSeed, strategy, played: { world } }) {
+      if (run >= ATTACKED_RUNS) return null;
       const before = player.events;
       const ended = { violation: null, world, caught: () => null };
-      const [harm] = harms.after({ ended, strategy: arm, runSeed }, search);
+      const [harm] = harms.after({ ended, strategy, runSeed }, search);
       const found = harm?.foundIn(run) ?? null;
       return { events: player.events - before, found: found && { ...found, isAimed: true } };
     },

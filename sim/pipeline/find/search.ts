@@ -10,14 +10,14 @@ import {
   type SubjectSource,
 } from '../../load/run/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
-import { BLOCK, runBatch, SHAPE_CYCLE } from '../../search/index.ts';
+import { BATCH, runBatch, SHAPE_CYCLE } from '../../search/index.ts';
 import type { Found, IsWanted, Probe, Search } from '../../search/index.ts';
 import { inOrder, type Jobs, type Perform, type Task } from '../../support/threads/index.ts';
 import { isRepeatOf, type SeenFailure } from './grouping.ts';
 import { endsSearch, firstLimit, isLimit, limitedRun, MOST_LIMITED_RUNS } from './limited-runs.ts';
 import type { LimitedRun } from './limited-runs.ts';
 import { assertListed } from '../verdict/listed.ts';
-import { countParts, firstRunFor, partAt, type Division } from './thread-parts.ts';
+import { countParts, partAt, type Division } from './thread-parts.ts';
 import { SearchTotals, type PartResult } from './totals.ts';
 import { withChosenSeeds } from './run-seeds.ts';
 import { withAttacks } from './search-harm.ts';
@@ -26,16 +26,16 @@ import { searchFor, type Target } from '../target.ts';
 export interface SearchOptions {
   /** The search ends before the run with this number. May be Infinity. */
   readonly runs: number;
-  /** It also ends with the block in which it reaches this work; see `Search.batchWork`. */
+  /** It also ends with the batch in which it reaches this work; see `Search.batchWork`. */
   readonly work?: number;
-  /** The first block to run; default 0. */
-  readonly firstBlock?: number;
+  /** The number of the first run; default 0. */
+  readonly from?: number;
   /** Default: this thread only. Other threads load the scenario from its text. */
   readonly jobs?: Jobs;
   readonly signal?: AbortSignal;
   /** Whether the time for the search is used up. The first run is completed regardless. */
   readonly isOutOfTime?: () => boolean;
-  /** Called after each part: a block, or one run of programs if there are several threads. */
+  /** Called after each part: a batch, or one run of programs if there are several threads. */
   readonly onProgress?: (totals: SearchTotals) => void;
   /** Called after `onProgress`. The search waits for it. */
   readonly afterPart?: (totals: SearchTotals) => Promise<void>;
@@ -76,18 +76,26 @@ export async function search(
   options: SearchOptions,
   isEnough?: IsEnough,
 ): Promise<SearchTotals> {
-  const { runs, firstBlock = 0, jobs = oneThread, signal, isOutOfTime, probes = [] } = options;
+  const { runs, jobs = oneThread, signal, isOutOfTime, probes = [] } = options;
   const { work = Infinity, seen = [] } = options;
   const isByRun = jobs.threads > 1 && nodeKindOf(target.subject).runsPrograms === true;
   const subject = sourceOf(target.subject);
-  const input: Input = { ...target, subject, firstBlock, runs, isByRun, work, seen };
+  const input: Input = {
+    ...target,
+    subject,
+    from: options.from ?? 0,
+    to: runs,
+    isByRun,
+    work,
+    seen,
+  };
   const own = wholeSearch(target, options.aimedBy);
   const totals = new SearchTotals();
-  let ofBlock: Readonly<Tally> = {};
+  let ofBatch: Readonly<Tally> = {};
   const soFar = (): SearchTotals => {
     const all = new SearchTotals();
-    all.runs = totals.runs + (ofBlock.runs ?? 0);
-    for (const tally of [totals.tally, ofBlock]) addTally(all.tally, tally);
+    all.runs = totals.runs + (ofBatch.runs ?? 0);
+    for (const tally of [totals.tally, ofBatch]) addTally(all.tally, tally);
     return all;
   };
   const isOver = (hasRun = true) =>
@@ -100,12 +108,12 @@ export async function search(
     jobs,
     perform: partRunner(withProbes, input, {
       ...options,
-      mustStop: (run) => run > firstFailing || isOver(run > 0),
+      mustStop: (run) => run > firstFailing || isOver(run > input.from),
       settle: settlerOf(target.subject),
       skipsLimits: true,
       onTally(tally) {
         // With several threads, a part counts only once those before it have ended.
-        if (jobs.threads === 1) ofBlock = tally;
+        if (jobs.threads === 1) ofBatch = tally;
       },
     }),
     isOver,
@@ -114,23 +122,24 @@ export async function search(
       return found !== null;
     },
     onDeath(why, index) {
-      const { from, to } = partAt(index ?? 0, input, own.portfolio);
+      const { from, to } = partAt(index ?? 0, input);
       const which = to - from > 1 ? `runs ${from} to ${to - 1}` : `run ${from}`;
       options.onDeath?.(why, index === null ? null : `${which} of seed ${target.seed}`);
     },
   });
-  let workOfBlock = 0;
+  let workOfBatch = 0;
   for await (const part of parts) {
     totals.take(part);
-    ofBlock = {};
+    ofBatch = {};
     options.onProgress?.(totals);
     await options.afterPart?.(totals);
-    // The work must end the search at the same run as if one thread had made the whole block.
-    const runsOfBlock = totals.runs % BLOCK;
-    workOfBlock = runsOfBlock === 0 ? 0 : workOfBlock + (part.work ?? 0);
-    const hasBlockEnded = runsOfBlock === 0 || (workOfBlock >= work && runsOfBlock >= SHAPE_CYCLE);
+    // The work must end the search at the same run as if one thread had made the whole batch.
+    const runsOfBatch = totals.runs % BATCH;
+    workOfBatch = runsOfBatch === 0 ? 0 : workOfBatch + (part.work ?? 0);
+    const hasBatchEnded = runsOfBatch === 0 || (workOfBatch >= work && runsOfBatch >= SHAPE_CYCLE);
     const isSpent = totals.work >= work || totals.limited.length >= MOST_LIMITED_RUNS;
-    if (totals.found !== null || endsSearch(totals.limited) || (hasBlockEnded && isSpent)) break;
+    const hasGivenUp = endsSearch(totals.limited, input.from);
+    if (totals.found !== null || hasGivenUp || (hasBatchEnded && isSpent)) break;
   }
   if (totals.found !== null) {
     const { world } = target.subject.prepare(target.seed);
@@ -149,9 +158,9 @@ export async function repeatRun(
   isWanted: (violation: Violation | null) => boolean,
   isOver: () => boolean,
 ): Promise<Found | null> {
-  const own = wholeSearch(target);
-  const from = firstRunFor(run, own.portfolio);
-  const playing = runBatch(own, from, run + 1, (_, violation) => isWanted(violation));
+  const playing = runBatch(wholeSearch(target), run, run + 1, (_, violation) =>
+    isWanted(violation),
+  );
   return (await drive({ next: () => playing.next(!isOver()) }, settlerOf(target.subject))).found;
 }
 
@@ -213,14 +222,14 @@ function partRunner(search: Search, input: Input, hooks: Hooks): Perform<PartRes
     return settle();
   };
   return async (index, tick) => {
-    const { from, to } = partAt(index, input, search.portfolio);
+    const { from, to } = partAt(index, input);
     next = from;
     warnedIn = new Map();
     limited = [];
     // After an interruption, this thread receives the parts that workers did not finish.
     const end = index > 0 && mustStop(from) ? from : to;
     const playing = runBatch(watched, from, end, afterRun);
-    const goesOn = (): boolean => !mustStop(next) && !endsSearch(limited);
+    const goesOn = (): boolean => !mustStop(next) && !endsSearch(limited, input.from);
     try {
       const part = await drive({ next: () => playing.next(goesOn()) }, between, tick);
       await between();

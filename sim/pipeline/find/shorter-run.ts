@@ -88,11 +88,11 @@ async function withFewerEpochs(
   const epochs = readableEpochs(long);
   const edited = epochs > 0 && tryChanged(target.subject, setting({ epochs }, 'bounds'));
   if (!edited || isOver()) return null;
-  const { arm } = long.found;
+  const { strategy } = long.found;
   // The strategy that has found the failure is the likeliest to find it again.
-  const isPicked = arm !== target.strategy && randomStrategies.includes(arm);
-  const strategy = isPicked && { strategy: arm, isPickedStrategy: true };
-  const bounded = { ...target, ...strategy, subject: withFields(target.subject, edited) };
+  const isPicked = strategy !== target.strategy && randomStrategies.includes(strategy);
+  const picked = isPicked && { strategy, isPickedStrategy: true };
+  const bounded = { ...target, ...picked, subject: withFields(target.subject, edited) };
   return firstAlike(bounded, long.found, SHARE_FOR_FEWER_EPOCHS * workOfLong(long), isOver);
 }
 

@@ -2,9 +2,9 @@
 import type { Subject } from '../../load/run/index.ts';
 import { nearest, RETIRED_STRATEGIES } from '../../scenario/index.ts';
 import {
-  arms,
   defaultPortfolio,
   only,
+  strategies,
   strategiesIgnoringModel,
   type Portfolio,
 } from '../../search/index.ts';
@@ -16,19 +16,19 @@ export const EXHAUSTIVE = 'exhaustive';
 /** The names of the random strategies, the default first. */
 export const randomStrategies: readonly string[] = [
   defaultPortfolio.name,
-  ...arms.map((arm) => arm.name),
+  ...strategies.map(({ name }) => name),
 ];
 
 /** The strategies that respect a fault model. */
 export const strategiesWithinModel = randomStrategies.filter((name) =>
-  strategiesIgnoringModel.every((arm) => arm.name !== name),
+  strategiesIgnoringModel.every((strategy) => strategy.name !== name),
 );
 
 /** `others` are further names that the calling command accepts, for the error message. */
 export function portfolioNamed(name: string, others: readonly string[] = []): Portfolio {
   if (name === defaultPortfolio.name) return defaultPortfolio;
-  const arm = arms.find((candidate) => candidate.name === name);
-  if (arm !== undefined) return only(arm);
+  const strategy = strategies.find((candidate) => candidate.name === name);
+  if (strategy !== undefined) return only(strategy);
   if (name === EXHAUSTIVE) {
     throw new UsageError(`--strategy: ${EXHAUSTIVE} is for schism search only`);
   }
@@ -46,7 +46,7 @@ export function portfolioNamed(name: string, others: readonly string[] = []): Po
 
 /** Throws when the strategy would inject faults that the subject's fault model does not allow. */
 export function checkStrategy({ scenario }: Subject, name: string, option = '--strategy'): void {
-  const isUnlimited = strategiesIgnoringModel.some((arm) => arm.name === name);
+  const isUnlimited = strategiesIgnoringModel.some((strategy) => strategy.name === name);
   if (scenario.allowed_faults === undefined || !isUnlimited) return;
   throw new UsageError(
     `${option}: ${name} chooses its own faults and cannot follow a fault model; ` +

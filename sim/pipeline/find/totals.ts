@@ -1,4 +1,4 @@
-/** The totals of a search so far, added up block by block. */
+/** The totals of a search so far, added up part by part. */
 import { addTally, type Tally } from '../../evidence/index.ts';
 import type { Reason } from '../../reasons/index.ts';
 import type { Account, Exploration, Found } from '../../search/index.ts';
@@ -14,10 +14,9 @@ export interface PartResult extends Exploration {
 export class SearchTotals {
   runs = 0;
   events = 0;
-  walks = 0;
   work = 0;
   found: Found | null = null;
-  readonly arms = new Map<string, Account>();
+  readonly strategies = new Map<string, Account>();
   readonly states = new Set<number>();
   /** For each probe id, the number of runs at whose end the probe held. */
   readonly probes = new Map<string, number>();
@@ -36,21 +35,20 @@ export class SearchTotals {
   warnings: readonly Reason[] = [];
   witnesses: readonly Witness[] = [];
 
-  /** Adds a block. Blocks must be added in order. */
+  /** Adds a part. Parts must be added in order. */
   take(exploration: PartResult): void {
-    const { runs, events, arms, states, probes, found } = exploration;
+    const { runs, events, strategies, states, probes, found } = exploration;
     this.runs += runs;
     this.events += events;
-    this.walks += exploration.walks ?? 0;
     this.work += exploration.work ?? events;
     this.found ??= found;
     this.limited.push(...(exploration.limited ?? []));
-    for (const [name, account] of arms) {
-      const known = this.arms.get(name) ?? { runs: 0, events: 0, hits: 0 };
+    for (const [name, account] of strategies) {
+      const known = this.strategies.get(name) ?? { runs: 0, events: 0, hits: 0 };
       known.runs += account.runs;
       known.events += account.events;
       known.hits += account.hits;
-      this.arms.set(name, known);
+      this.strategies.set(name, known);
     }
     for (const state of states) {
       if (this.states.has(state)) continue;

@@ -82,7 +82,14 @@ async function findingsOf(
   for (const failure of failing) {
     await options.regressions?.confirm(failure);
     const { seed: worldSeed, violation, steps, atEnd } = failure;
-    const found = { run: totals.runs++, arm: 'regressions', worldSeed, violation, steps, atEnd };
+    const found = {
+      run: totals.runs++,
+      strategy: 'regressions',
+      worldSeed,
+      violation,
+      steps,
+      atEnd,
+    };
     totals.found ??= found;
     totals.events += steps.length;
     // Warnings come last, so the first failure is one only if no file leads to harm.

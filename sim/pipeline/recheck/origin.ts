@@ -48,7 +48,7 @@ export function originOf({ origin, found, testRuns }: TracedFailure, test: Subje
   return {
     test,
     runs: found.runsMade ?? found.run + 1,
-    strategy: found.arm,
+    strategy: found.strategy,
     testRuns,
   };
 }

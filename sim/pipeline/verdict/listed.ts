@@ -2,8 +2,8 @@
 import { assert, handlersDoNotThrow, WARNING_GROUP } from '../../engine/index.ts';
 import type { Violation, WorldConfig } from '../../engine/index.ts';
 import { IDLE_PROGRESS, isClusterCheck, PROGRESS } from '../../progress/index.ts';
+import type { Tolerance } from '../../faults/index.ts';
 import type { Subject } from '../../load/run/index.ts';
-import { catalogue as builtIns } from '../../load/registry/index.ts';
 import {
   checksOnlyListed,
   chosenIds,
@@ -11,12 +11,9 @@ import {
   knowsPuts,
   nodeKindOf,
   promisesOf,
-  RULE_KINDS,
+  type Scenario,
 } from '../../scenario/index.ts';
-import { defaultPortfolio, type Portfolio, type Scope } from '../../search/index.ts';
-
-/** The user who selects one of these strategies asks for their check of progress. */
-const ASK_FOR_PROGRESS = new Set(['stalls', 'liveness', 'phases-liveness']);
+import { defaultPortfolio, stalls, type Portfolio, type Scope } from '../../search/index.ts';
 
 /** Whether the scenario, its protocol's defaults or the chosen strategy list `PROGRESS`. */
 export function listsProgress({ scenario, catalogue }: Subject, portfolio: Portfolio): boolean {
@@ -24,7 +21,8 @@ export function listsProgress({ scenario, catalogue }: Subject, portfolio: Portf
   if (skip.includes(PROGRESS)) return false;
   if (scenario.extra_faults?.includes('lasting-cut') === true) return true;
   const isChosen = portfolio.name !== defaultPortfolio.name;
-  if (isChosen && portfolio.arms.some(({ arm }) => ASK_FOR_PROGRESS.has(arm.name))) return true;
+  // The user who selects that strategy asks for its check of progress.
+  if (isChosen && portfolio.shares.some(({ strategy }) => strategy === stalls)) return true;
   const entry = catalogue.protocols.get(protocol);
   if (entry === undefined) return false;
   if (entry.promisesProgress === true && !checksOnlyListed(scenario)) return true;
@@ -34,27 +32,34 @@ export function listsProgress({ scenario, catalogue }: Subject, portfolio: Portf
 /** What checks of progress demand beyond the test's own invariants. See `Scope`. */
 export function demandsOf(
   subject: Subject,
-): Pick<Scope, 'furtherDemands' | 'warnsOfIdleLag' | 'isBuiltIn'> {
+): Pick<Scope, 'asksFurther' | 'warnsOfIdleLag' | 'tolerates'> {
   const { scenario, catalogue } = subject;
   const { protocol, options, mutants, skip = [], expect } = scenario;
   const entry = catalogue.protocols.get(protocol);
   if (entry === undefined || nodeKindOf(subject).runsPrograms === true) return {};
-  // State machines are users' code too, and so are the rules that a run can violate.
-  const hasUsersCode =
-    entry.create !== builtIns.protocols.get(protocol)?.create ||
-    scenario.state_machine !== undefined ||
-    RULE_KINDS.some((kind) => kind !== 'sometimes' && scenario[kind] !== undefined);
   const isPromised = promisesOf(entry, options, factsOf(scenario), mutants).progress;
-  if (!hasUsersCode) return { isBuiltIn: true, ...(isPromised && { furtherDemands: 'all' }) };
-  if (expect !== 'holds' || !isPromised) return {};
+  const barred = [...(isPromised ? [] : OF_PROGRESS), ...unexpectedBy(scenario)];
+  const tolerates = (entry.tolerates ?? []).filter((one) => !barred.includes(one));
+  if (tolerates.includes('extra-requests')) return { tolerates, asksFurther: true };
+  if (expect !== 'holds' || !isPromised) return { tolerates };
   // A replica of PBFT may wait, and so may the nodes of the other protocols without a leader.
   const mayWait =
     chosenIds(scenario, entry, catalogue).some(isClusterCheck) ||
     (entry.promises !== undefined && entry.promisesProgress !== true);
   return {
-    ...(knowsPuts(scenario) && { furtherDemands: 'requests' }),
+    tolerates,
+    asksFurther: knowsPuts(scenario),
     warnsOfIdleLag: !mayWait && !skip.includes(IDLE_PROGRESS),
   };
+}
+
+/** These make sense only where the options promise progress. */
+const OF_PROGRESS: readonly Tolerance[] = ['early-timers', 'extra-requests', 'any-quorum'];
+
+/** A protocol cannot speak for a state machine or a rule that the scenario adds to it. */
+function unexpectedBy({ state_machine: machine, always, eventually }: Scenario): Tolerance[] {
+  if (eventually !== undefined) return [...OF_PROGRESS, 'wrong-clocks'];
+  return (machine ?? always) === undefined ? [] : ['extra-requests'];
 }
 
 /** Any other violation would accuse code of breaking a promise that it has not made. */

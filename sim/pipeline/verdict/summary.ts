@@ -1,17 +1,9 @@
 /** The result of a search as data: what `schism search --json` prints and `search()` returns. */
-import { aside, namesIn } from '../../engine/index.ts';
+import { namesIn } from '../../engine/index.ts';
 import { toldJson, toldStory } from '../../report/index.ts';
 import { coveredBy, type Covered } from '../../evidence/index.ts';
 import { messagesOf } from '../../reasons/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
-import {
-  needsMoreThanSeed,
-  beginProbedRuns,
-  SearchContext,
-  SHARED_SEED,
-  strategiesOfSeed,
-} from '../../search/index.ts';
-import type { Found } from '../../search/index.ts';
 import { boundsText } from '../explain/bounds-text.ts';
 import { begin } from '../../play/index.ts';
 import type { SearchTotals } from '../find/totals.ts';
@@ -48,10 +40,9 @@ export function summaryOf(
     seed: target.seed,
     runs: totals.runs,
     events: totals.events,
-    walks: totals.walks,
     states: totals.states.size,
     /** The work of each strategy. */
-    arms: Object.fromEntries(totals.arms),
+    arms: Object.fromEntries(totals.strategies),
     probes: Object.fromEntries(totals.probes),
     covered: coveredIn(target, totals),
     bounds: boundsText(target.subject, searchFor(target)),
@@ -64,7 +55,7 @@ export function summaryOf(
     witnesses: totals.witnesses.map(witnessSummary),
     found: saved && {
       run: saved.found?.run ?? 0,
-      strategy: saved.found?.arm ?? '',
+      strategy: saved.found?.strategy ?? '',
       invariant: saved.violation.invariant,
       message: saved.violation.message,
       expected: saved.isExpected,
@@ -95,29 +86,7 @@ function seesState({ subject, seed }: Target, { tally }: SearchTotals): boolean 
 }
 
 function placeInFastCheck(target: Target, { found }: SearchTotals): FastCheckPlace {
-  return found !== null && hasDrawnSeed(target, found.run) && isValueOfItsSeed(target, found)
+  return found !== null && hasDrawnSeed(target, found.run)
     ? fastCheckPlace(target.seed, found.run)
     : { seed: integerSeed(target.seed), path: null };
-}
-
-/** A value of `schedules` is the first failing run among the strategies of its seed. */
-function isValueOfItsSeed(target: Target, found: Found): boolean {
-  const { portfolio, runSeedOf, makeWorld, scope } = searchFor(target);
-  const runSeed = runSeedOf?.(found.run) ?? found.run;
-  const strategies = strategiesOfSeed(portfolio, SHARED_SEED, runSeed);
-  // A property attacks after all other runs of its value.
-  const place = found.isAimed
-    ? strategies.length
-    : strategies.findIndex(({ name }) => name === found.arm);
-  if (place < 0 || needsMoreThanSeed(portfolio, found.run, found.arm)) return false;
-  const context = new SearchContext(makeWorld, scope, SHARED_SEED);
-  // The property would end with an error of these runs.
-  const passBefore = aside(() =>
-    strategies.slice(0, place).every((strategy) => {
-      const runs = beginProbedRuns(strategy, context);
-      if (strategy === portfolio.scout) return !runs.scout?.(runSeed)?.failure;
-      return runs.run(runSeed).violation === null;
-    }),
-  );
-  return passBefore === true;
 }

@@ -3,7 +3,7 @@
  * search, which so checks the invariants in the same runs as without goals.
  */
 import { unreachedIn } from '../../evidence/index.ts';
-import { BLOCK, type Found, type IsWanted } from '../../search/index.ts';
+import { BATCH, type Found, type IsWanted } from '../../search/index.ts';
 import type { Deadline } from '../deadline.ts';
 import { failureOf } from '../failure.ts';
 import { repeatRun, search } from '../find/search.ts';
@@ -37,23 +37,23 @@ export class WitnessFinder {
     this.open = goalsOf(target.subject);
   }
 
-  /** Tries the first block before the search does, so that the user need not wait for that. */
+  /** Tries the first batch before the search does, so that the user need not wait for that. */
   beforeSearch(): Promise<void> {
     const { test, deadline } = this.running;
     const untilMs = SHARE_OF_TIME * (test.limit?.searchMs ?? Infinity);
-    const runs = Math.min(BLOCK, testBudget(test).runs);
+    const runs = Math.min(BATCH, testBudget(test).runs);
     return this.seek(this.open, runs, () => deadline.spentMs() >= untilMs);
   }
 
-  /** Repeats the latest block of the search for the goals that the search has reached. */
-  async afterBlock({ tally, runs, found }: SearchTotals): Promise<void> {
+  /** Repeats the latest batch of the search for the goals that the search has reached. */
+  async afterBatch({ tally, runs, found }: SearchTotals): Promise<void> {
     if (this.open.length === 0 || found !== null || !tally.runs) return;
     const unreached = unreachedIn(this.target.subject.scenario, tally);
     const reached = this.open.filter(({ id }) => !unreached.includes(id));
     await this.seek(reached, runs, this.running.deadline.isOver);
   }
 
-  /** Looks in the block that ends after `runs` runs. */
+  /** Looks in the batch that ends after `runs` runs. */
   private async seek(goals: readonly Goal[], runs: number, isOver: () => boolean): Promise<void> {
     if (goals.length === 0) return;
     const { test, listener, deadline } = this.running;
@@ -92,7 +92,7 @@ export class WitnessFinder {
       return !isHit;
     };
     await search(target, {
-      firstBlock: Math.ceil(runs / BLOCK) - 1,
+      from: (Math.ceil(runs / BATCH) - 1) * BATCH,
       runs,
       work: testBudget(test).work,
       isWanted,

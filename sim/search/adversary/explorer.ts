@@ -48,8 +48,6 @@ export class Explorer {
   run(dice: Dice, budget: number, watch?: Watch): Played {
     const { knowledge } = this;
     knowledge.dice = dice;
-    knowledge.steps = 0;
-    knowledge.bytesRead = 0;
     let events = 0;
     for (let attempts = 1; ; attempts++) {
       const { status, origin, plan } = this.attempt().world;
@@ -62,7 +60,7 @@ export class Explorer {
       events += played.events;
       if (played.violation === null && spent < budget) continue;
       const result = watch === undefined ? played : this.perform(origin, plan, watch);
-      return { ...result, events, light: { walks: attempts, steps } };
+      return { ...result, events, lightSteps: steps };
     }
   }
 
@@ -99,11 +97,10 @@ export class Explorer {
   }
 
   private perform(origin: Origin, plan: Plan, watch?: Watch): Played {
-    const played = confirm(this.context, this.origins.get(origin) as number, plan, (world) => {
+    return confirm(this.context, this.origins.get(origin) as number, plan, (world) => {
       watch?.(world);
       shareKeys(world);
     });
-    return { ...played, repeat: (again) => this.perform(origin, plan, again) };
   }
 }
 

@@ -5,14 +5,13 @@
 import { aside, timed, type World } from '../../engine/index.ts';
 import { readAtReplacedLeader, rivalsIn } from '../read-probe/index.ts';
 import { Rng } from '../rng.ts';
+import { learningTime } from '../run-length.ts';
 import type { Played, SearchContext, SearchStrategy, Watch } from '../search-strategy.ts';
 import { unlessSynchronous } from '../turns/index.ts';
 import { factsOf } from './facts.ts';
 import { Player, type Position } from './player.ts';
 import { Store } from './store.ts';
 
-/** Its runs are long, so that its store fills while other strategies keep their runs. */
-const HORIZONS_PER_RUN = 3;
 /** One future in this many begins in an initial world. */
 const FRESH_ODDS = 50;
 /** A future has up to this many moves, and one more for each new combination of facts. */
@@ -21,12 +20,11 @@ const SHORT_FUTURE = 2;
 export const futures: SearchStrategy = {
   name: 'futures',
   source: 'multilevel splitting: short futures of worlds with new facts, in time order (Schism)',
-  begin(context) {
-    const explorer = new Explorer(context);
-    return unlessSynchronous(context, (number, watch) =>
-      explorer.run(new Rng(context.seedOf(number)), watch),
-    );
-  },
+  begin: (context) =>
+    unlessSynchronous(context, (number, watch) => {
+      const events = learningTime(context, number, context.scope.horizon);
+      return new Explorer(context).run(new Rng(context.seedOf(number)), events, watch);
+    }),
 };
 
 /** Where a future has ended. */
@@ -41,7 +39,6 @@ class Explorer {
   private readonly player: Player;
   private readonly store = new Store();
   private readonly asksLeader: boolean;
-  /** The events of the present run. */
   private events = 0;
 
   constructor(context: SearchContext) {
@@ -51,9 +48,8 @@ class Explorer {
     this.asksLeader = context.scope.probesReads === true && isCostlyToCopy !== true;
   }
 
-  /** The result is the future that fails, or the last. */
-  run(rng: Rng, watch?: Watch): Played {
-    this.events = 0;
+  /** Plays about `budget` events. The result is the future that fails, or the last. */
+  run(rng: Rng, budget: number, watch?: Watch): Played {
     // Futures count too, because nothing may be left to happen in a world.
     for (let count = 1; ; count++) {
       const { position, isSuspect } = this.future(rng);
@@ -63,9 +59,8 @@ class Explorer {
       // A copy may behave differently, for example if two fields of a state were one object.
       if (played.violation !== null) played = repeat();
       const { events } = this;
-      const isSpent = events + count >= HORIZONS_PER_RUN * this.context.scope.horizon;
-      if (played.violation === null && !isSpent) continue;
-      return { ...(watch === undefined ? played : repeat(watch)), events, repeat };
+      if (played.violation === null && events + count < budget) continue;
+      return { ...(watch === undefined ? played : repeat(watch)), events };
     }
   }
 

@@ -23,19 +23,16 @@ export function confirm(context: SearchContext, number: number, plan: Plan, watc
     violation: world.violation ?? world.finish(),
     world,
     worldSeed: context.worldSeedOf(number),
-    repeat: (again) => confirm(context, number, plan, again),
   };
 }
 
 /** The world must be like that from which the origin was made. */
 function performPlan(world: World, plan: Plan): void {
-  let hasSlowDisks = false;
   completeWrites(world);
   for (const step of stepsOf(plan)) {
     if (world.violation !== null || world.isBeyondBounds) return;
-    hasSlowDisks ||= step.kind === 'slow-disks';
     performStep(world, step);
-    if (!hasSlowDisks) completeWrites(world);
+    completeWrites(world);
   }
 }
 
@@ -53,13 +50,6 @@ function performStep(world: World, step: PlanStep): void {
       if (timer?.armed === true) perform(world, world.schedule.timerEvent(timer));
       return;
     }
-    case 'slow-disks':
-      return;
-    case 'sync': {
-      const isSync = ({ kind, actor }: PendingEvent): boolean =>
-        kind === EventKind.disk && actor === step.node;
-      return perform(world, pendingIn(world, isSync)[0]);
-    }
     case 'client':
       return perform(world, clientEventOf(world, step.event));
     case 'request': {
@@ -71,12 +61,6 @@ function performStep(world: World, step: PlanStep): void {
     case 'crash':
     case 'restart':
       inject(world, { kind: step.kind, nodes: nodeIds.slice(step.node, step.node + 1) });
-      return;
-    case 'repeat':
-    case 'lose': {
-      const event = eventOf(world, step.envelope);
-      if (event) inject(world, { kind: step.kind, message: eventIdentity(world, event) });
-    }
   }
 }
 

@@ -33,8 +33,8 @@ export class LightEffects implements Effects<AnyMessage, string> {
   readonly nodes: readonly string[];
   /** The writes that were durable at once, and that `onPersisted` has not yet seen. */
   readonly written: WriteToken[] = [];
-  /** The writes that complete within the current step. */
-  private readonly quickDisk: Disk | null;
+  /** The writes that complete within the current step. Null if they take no time. */
+  readonly disk: Disk | null;
   private readonly world: Host;
   private readonly link: Link;
   /** Null if nodes share their messages. */
@@ -53,7 +53,7 @@ export class LightEffects implements Effects<AnyMessage, string> {
     this.node = node;
     this.sent = sentCopiesFor(config);
     this.link = new Link(world);
-    this.quickDisk = config.disk.syncUs > 0 ? new Disk() : null;
+    this.disk = config.disk.syncUs > 0 ? new Disk() : null;
   }
 
   /** Binds the effects to a node. */
@@ -84,11 +84,6 @@ export class LightEffects implements Effects<AnyMessage, string> {
     }
     disk.syncing = disk.writes.length;
     this.node.waitsForDisk = disk.blocked;
-  }
-
-  /** The node's writes that are in progress. Null if its disk takes no time. */
-  get disk(): Disk | null {
-    return this.node.slowDisk ?? this.quickDisk;
   }
 
   get incarnation(): number {

@@ -1,5 +1,5 @@
 /** A node of a light world. */
-import type { Copy, Disk, NodeStatus, NodeView } from '../../engine/index.ts';
+import type { Copy, NodeStatus, NodeView } from '../../engine/index.ts';
 import type { Timer } from './plan.ts';
 
 export class LightNode implements NodeView {
@@ -11,8 +11,8 @@ export class LightNode implements NodeView {
   waitsForDisk = false;
   sentAt?: number | undefined = undefined;
   wroteAt?: number | undefined = undefined;
-  /** The writes in progress. Null if each completes within the step that began it. */
-  slowDisk: Disk | null = null;
+  /** Each write completes within the step that began it. */
+  readonly isWriting = false;
   /** The armed timers, in the order in which they were set. */
   timers: Timer[];
   nextToken: number;
@@ -29,10 +29,6 @@ export class LightNode implements NodeView {
     this.nextToken = nextToken;
   }
 
-  get isWriting(): boolean {
-    return this.slowDisk !== null && this.slowDisk.writes.length > 0;
-  }
-
   get status(): NodeStatus {
     return this.state === null ? 'down' : 'up';
   }
@@ -45,7 +41,6 @@ export class LightNode implements NodeView {
   fork(): LightNode {
     const copy = new LightNode(this, this.timers.slice(), this.nextToken, this.copyState);
     copy.waitsForDisk = this.waitsForDisk;
-    copy.slowDisk = this.slowDisk?.fork() ?? null;
     return copy;
   }
 
@@ -59,7 +54,7 @@ export class LightNode implements NodeView {
 }
 
 /** Keeps the order. `splice` would allocate an array for each call. */
-export function removeAt<Item>(list: Item[], place: number): Item {
+function removeAt<Item>(list: Item[], place: number): Item {
   const item = list[place] as Item;
   for (let i = place + 1; i < list.length; i++) list[i - 1] = list[i] as Item;
   list.pop();

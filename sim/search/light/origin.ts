@@ -74,19 +74,15 @@ export class Origin {
   budgets(): Budgets {
     const { world, scope } = this;
     const requests = this.commands.length === 0 && this.clients === null ? 0 : scope.operations;
-    // The engine duplicates nothing on a FIFO link.
-    const repeats = world.keepsOrder ? 0 : scope.duplicates;
     return {
       crashes: Math.min(scope.crashes, leftOf(world, 'crashes')),
       restarts: Math.min(scope.crashes + world.nodes.length, leftOf(world, 'restarts')),
       requests: Math.min(requests, leftOf(world, 'requests')),
-      repeats: Math.min(repeats, leftOf(world, 'repeats')),
-      losses: Math.min(scope.drops, leftOf(world, 'losses')),
     };
   }
 }
 
-export type Budgets = Record<'crashes' | 'restarts' | 'requests' | 'repeats' | 'losses', number>;
+export type Budgets = Record<'crashes' | 'restarts' | 'requests', number>;
 
 function timersOf({ timers, index: node }: NodeRuntime): Timer[] {
   return [...timers.values()]

@@ -29,25 +29,12 @@ export interface Timer {
   readonly armed: true;
 }
 
-/** The end of a sync at a node with a slow disk. */
-export interface Sync {
-  readonly kind: 'sync';
-  readonly node: number;
-  /** When it is due, in microseconds. */
-  readonly at: number;
-  /** The index of the event that began it. */
-  readonly cause: number;
-}
-
 export type PlanStep =
   | Envelope
-  | Sync
-  | { readonly kind: 'slow-disks' }
   | Timer
   | { readonly kind: 'client'; readonly event: PendingEvent }
   | { readonly kind: 'request'; readonly node: number; readonly command: ScriptedCommand }
-  | { readonly kind: 'crash' | 'restart'; readonly node: number }
-  | { readonly kind: 'repeat' | 'lose'; readonly envelope: Envelope };
+  | { readonly kind: 'crash' | 'restart'; readonly node: number };
 
 /** The latest step comes first, so that forks share the earlier ones. */
 export type Plan = { readonly step: PlanStep; readonly before: Plan } | null;

@@ -4,7 +4,6 @@
  */
 import {
   acrossBorder,
-  Disk,
   dueAt,
   EventKind,
   finish,
@@ -21,7 +20,7 @@ import { LightEffects } from './effects.ts';
 import type { LightNode } from './node.ts';
 import type { Budgets, Origin } from './origin.ts';
 import { MOST_SYNCS } from './pending.ts';
-import type { Envelope, Plan, PlanStep, ScriptedCommand, Sync, Timer } from './plan.ts';
+import type { Envelope, Plan, PlanStep, ScriptedCommand, Timer } from './plan.ts';
 
 /** Exponential backoff would soon exceed the time span that the engine's queue can hold. */
 const LONGEST_US = 1_200_000_000;
@@ -54,13 +53,11 @@ export class LightWorld implements WorldView {
   sender = -1;
   /** Handlers append to it. The caller takes out what it delivers or holds back. */
   readonly messages: Envelope[];
-  /** The syncs that slow disks have begun, oldest first. Replaced, never changed. */
-  syncs: readonly Sync[];
   readonly left: Budgets;
   /** With Byzantine nodes: the tags of the signatures that were made since the origin. */
   readonly signed: Set<number> | null;
   plan: Plan;
-  /** The steps since the origin, those of Byzantine nodes included. A sync is none. */
+  /** The steps since the origin, those of Byzantine nodes included. */
   length: number;
   /** `suspect`: a monitor has reported, or code has thrown. `abandoned`: it has left its bounds. */
   status: 'running' | 'suspect' | 'abandoned';
@@ -90,7 +87,6 @@ export class LightWorld implements WorldView {
     this.eventIndex = eventIndex;
     this.lastScripted = lastScripted;
     this.messages = messages.slice();
-    this.syncs = parent?.syncs ?? [];
     this.left = parent === null ? origin.budgets() : { ...parent.left };
     this.signed = liars.length === 0 ? null : new Set(parent?.signed);
     this.plan = parent?.plan ?? null;
@@ -147,20 +143,6 @@ export class LightWorld implements WorldView {
     this.perform(node, timer, timer.at);
   }
 
-  /** From now on, the end of each write of a correct node is a pending event. */
-  slowDownDisks(): void {
-    for (const node of this.correctNodes) node.slowDisk ??= new Disk();
-    this.note({ kind: 'slow-disks' });
-  }
-
-  complete(sync: Sync): void {
-    const node = this.node(sync.node);
-    this.expireLeases(node, sync.at);
-    if (this.isOver || !this.syncs.includes(sync)) return;
-    this.syncs = this.syncs.filter((other) => other !== sync);
-    this.perform(node, sync, sync.at);
-  }
-
   /** Sends one of the origin's commands. Returns the request, if the node has got it. */
   request(index: number, model: ScriptedCommand): Request | null {
     const node = this.node(index);
@@ -209,28 +191,12 @@ export class LightWorld implements WorldView {
     this.perform(node, { kind: 'restart', node: index }, this.now);
   }
 
-  /** Adds a copy of a correct node's message, which must still be in flight. */
-  repeat(envelope: Envelope): void {
-    if (!this.spend('repeats')) return;
-    const { kind, from, to, message, at } = envelope;
-    this.note({ kind: 'repeat', envelope });
-    this.countFault();
-    this.post({ kind, from, to, message, at: Math.max(at, this.now), cause: this.eventIndex });
-  }
-
-  /** Only a FIFO link needs this. Elsewhere, the caller just never delivers the message. */
-  lose(envelope: Envelope): void {
-    if (!this.spend('losses')) return;
-    this.note({ kind: 'lose', envelope });
-    this.countFault();
-  }
-
   /** Makes the checks that monitors leave until a run stops. */
   finish(): void {
     if (!this.isOver) this.ask('atStop');
   }
 
-  /** A huge message stays in `messages`, so that the caller can tell what its walks cost. */
+  /** A huge message stays in `messages`, so that the caller can tell what it costs. */
   post(envelope: Envelope): void {
     if (this.messages.length >= MOST_MESSAGES) return this.abandon();
     this.messages.push(envelope);
@@ -303,7 +269,7 @@ export class LightWorld implements WorldView {
   /** What a Byzantine node's own code does is no part of the plan: only its messages are. */
   private perform(node: LightNode, step: PlanStep, at: number, request?: Request): void {
     const isCorrect = !this.isByzantine(node.index);
-    if (step.kind !== 'sync') this.length++;
+    this.length++;
     if (isCorrect && !this.advance(step, at)) return;
     try {
       this.handle(node, step, request);
@@ -337,23 +303,13 @@ export class LightWorld implements WorldView {
       const handler = protocol.onTimer[step.name];
       if (handler === undefined) throw new Error(`no handler for the timer ${step.name}`);
       handler(state, effects, step.key);
-    } else if (step.kind === 'sync') {
-      effects.sync(node.slowDisk as Disk);
     } else if (request !== undefined) {
       if (step.kind === 'client' && this.clients?.admits(step.event) === false) return;
       protocol.onRequest(state, acrossBorder(config, request), effects);
     } else {
-      this.stop(node);
+      node.state = null;
+      node.timers = [];
     }
-  }
-
-  private stop(node: LightNode): void {
-    node.state = null;
-    node.timers = [];
-    if (node.slowDisk === null) return;
-    node.slowDisk = new Disk();
-    node.waitsForDisk = false;
-    this.syncs = this.syncs.filter((sync) => sync.node !== node.index);
   }
 
   private reportWrites(node: LightNode): void {
@@ -364,12 +320,11 @@ export class LightWorld implements WorldView {
     while (written.length > 0) written.pop();
   }
 
-  /** Checks the node, and completes its writes unless its disk is slow. */
+  /** Checks the node, and completes its writes. */
   private settle(node: LightNode): void {
     const { disk } = this.effects;
     this.check(node);
     if (disk === null || disk.syncing === 0) return;
-    if (disk === node.slowDisk) return this.beginSync(node.index);
     for (let syncs = 0; disk.syncing > 0 && !this.isOver; syncs++) {
       if (syncs === MOST_SYNCS) return this.abandon();
       this.now += this.origin.world.config.disk.syncUs;
@@ -379,12 +334,6 @@ export class LightWorld implements WorldView {
       this.reportWrites(node);
       this.check(node);
     }
-  }
-
-  private beginSync(node: number): void {
-    if (this.syncs.some((sync) => sync.node === node)) return;
-    const at = this.now + this.origin.world.config.disk.syncUs;
-    this.syncs = [...this.syncs, { kind: 'sync', node, at, cause: this.eventIndex }];
   }
 
   private check({ index }: LightNode): void {

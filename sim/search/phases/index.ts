@@ -1,4 +1,4 @@
-/** The `phases` strategies. */
+/** The `phases` strategy. */
 import { Choices, endingIn, run } from '../../engine/index.ts';
 import {
   finishRun,
@@ -8,7 +8,7 @@ import {
   type SearchContext,
   type Watch,
 } from '../search-strategy.ts';
-import { Rng } from '../rng.ts';
+import { entryAt, Rng } from '../rng.ts';
 import { skewClocks } from '../clocks.ts';
 import { setConditions } from '../conditions.ts';
 import { endRun } from '../strategies/end-run.ts';
@@ -19,37 +19,44 @@ import { Chooser } from './chooser.ts';
 import { Phases } from './phases.ts';
 import { allowsSeries, Series, SERIES_REQUESTS } from './series.ts';
 
-type Variant = 'plain' | 'restarts' | 'series';
+/**
+ * `restarts` has contested elections, and restarts right after a promise. `series` has many
+ * requests in a row, which make a run long.
+ */
+export type Variant = 'plain' | 'restarts' | 'series';
+
+const VARIANTS: readonly Variant[] = ['plain', 'restarts', 'series'];
+const VARIANT_PERCENTS = [69, 28, 3];
+
+function variantOf(context: SearchContext, number: number): Variant {
+  const ticket = new Rng(context.seedOf(number) + 6).below(100);
+  return VARIANTS[entryAt(VARIANT_PERCENTS, ticket)] as Variant;
+}
+
+export function hasSeries(context: SearchContext, number: number): boolean {
+  return variantOf(context, number) === 'series';
+}
 
 export const phases: SearchStrategy = {
   name: 'phases',
   source: 'filters by type of message, and faults at changes of state (Schism)',
-  begin: (context) => safetyRuns(context, 'plain'),
+  begin(context) {
+    const runs = new Map(VARIANTS.map((variant) => [variant, phasesRuns(context, variant)]));
+    return {
+      run: (number, watch) => (runs.get(variantOf(context, number)) as Runs).run(number, watch),
+    };
+  },
 };
 
-/**
- * The form of `phases` that a few later runs take. It checks no liveness, because a correct node
- * may need longer to catch up with a series than a check allows.
- */
-export const phasesWithSeries: SearchStrategy = {
-  ...phases,
-  begin: (context) => safetyRuns(context, 'series'),
-};
-
-export const restarts: SearchStrategy = {
-  name: 'restarts',
-  source: 'phases, with contested elections and restarts right after a promise (Schism)',
-  begin: (context) => safetyRuns(context, 'restarts'),
-};
-
-function safetyRuns(context: SearchContext, variant: Variant): Runs {
+export function phasesRuns(context: SearchContext, variant: Variant): Runs {
   const play = phasesRunner(context, variant);
   // The crashes are soon used up.
   const horizon = context.scope.horizon / (variant === 'restarts' ? 2 : 1);
   return {
     run(number, watch) {
       const { world, events } = play(number, horizon, watch);
-      // `restarts` may set a clock ahead, which a liveness check would set back.
+      // A check of progress would set back a clock that `restarts` has set ahead. And a correct
+      // node may need longer to catch up with a series than the check allows.
       if (variant !== 'plain') return finishRun(context, number, world, events);
       return endRun(context, number, world, events, watch);
     },

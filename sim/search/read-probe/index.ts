@@ -15,22 +15,25 @@ export { readsAnswered, rivalsIn } from './suspicion.ts';
 /** A class cannot be copied cheaply, so only the end of one run in this many is probed. */
 const CLASS_ONE_IN = 4;
 
-/** For a strategy whose runs are independent and untimed. */
+/** A run that the probe has made fail, and how to show it to a watcher. */
+type Probed = Played & { readonly show?: (watch: Watch) => Played };
+
+/** For a strategy whose runs are untimed. */
 export function withReadProbe(runs: Runs, context: SearchContext): Runs {
   const { isCostlyToCopy } = context.copy(0, timed).protocol;
   const probed = isCostlyToCopy === true ? probedAtEnd : probedOnSuspicion;
   return {
     ...runs,
     run(number, watch) {
-      const played = probed(runs, context, number);
+      const { show, ...played } = probed(runs, context, number);
       if (watch === undefined) return played;
       // Only now is it known whether the probe belongs to the run.
-      return played.repeat?.(watch) ?? runs.run(number, watch);
+      return show?.(watch) ?? runs.run(number, watch);
     },
   };
 }
 
-function probedOnSuspicion(runs: Runs, context: SearchContext, number: number): Played {
+function probedOnSuspicion(runs: Runs, context: SearchContext, number: number): Probed {
   const leaders = new LeaderWatch();
   const played = runs.run(number, (world) => {
     leaders.follow(world);
@@ -48,7 +51,7 @@ function probedOnSuspicion(runs: Runs, context: SearchContext, number: number): 
   });
 }
 
-function probedAtEnd(runs: Runs, context: SearchContext, number: number): Played {
+function probedAtEnd(runs: Runs, context: SearchContext, number: number): Probed {
   const played = runs.run(number);
   const isDrawn = (context.seedOf(number) >>> 0) % CLASS_ONE_IN === 0;
   const rivals = isDrawn && played.violation === null ? rivalsIn(played.world) : null;
@@ -64,12 +67,12 @@ function probedAtEnd(runs: Runs, context: SearchContext, number: number): Played
  * The run with the stale read if there is one, and otherwise `passed`. `reach` makes a new world in
  * which the rivals both lead.
  */
-function probedFrom(passed: Played, rivals: Rivals, reach: (watch?: Watch) => World): Played {
+function probedFrom(passed: Played, rivals: Rivals, reach: (watch?: Watch) => World): Probed {
   const { worldSeed, events } = passed;
-  const repeat = (watch?: Watch): Played => {
+  const show = (watch?: Watch): Played => {
     const world = reach(watch);
     return { events, violation: readAtReplacedLeader(world, rivals), world, worldSeed };
   };
-  const probed = aside(repeat);
-  return probed?.violation ? { ...probed, repeat } : passed;
+  const probed = aside(show);
+  return probed?.violation ? { ...probed, show } : passed;
 }

@@ -14,7 +14,7 @@ import {
 import { excuseIn, shuffled } from '../../faults/index.ts';
 import {
   awaitAnswers,
-  hasOnlyOurCode,
+  tolerates,
   spareMonitorsOfAllNodes,
   wholePhaseUs,
 } from '../../progress/index.ts';
@@ -77,8 +77,8 @@ export function endWithoutFaults(world: World, scope: Scope): void {
   pass(world, horizon);
   const { clients, lastsUs: untilUs = 0, maxEvents = horizon } = world.config;
   if (clients?.workload.finalReads && world.now < untilUs) runWorld(world, { untilUs, maxEvents });
-  // A user's monitor that states its deadline has not asked this strategy to outlast it.
-  const isOutlasted = wholePhaseUs(world.config) > 0 || hasOnlyOurCode(scope);
+  // A monitor that states its deadline has not asked this strategy to outlast it.
+  const isOutlasted = wholePhaseUs(world.config) > 0 || tolerates(scope, 'any-quorum');
   if (isOutlasted && excuseIn(world) === null)
     awaitAnswers(world, world.config.invariants, 0, true);
 }

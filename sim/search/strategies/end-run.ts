@@ -54,7 +54,7 @@ export function withProgressCheck(
     worldSeed: context.worldSeedOf(number),
   };
   if (world.violation !== null) return played;
-  // A class that has no other check gets its commands from `beginRuns`.
+  // A class that has no other check gets its commands from `withMemberChecks`.
   if (!hasPhase(scope, world))
     return { ...finishRun(context, number, world, events), victim: wish.victim };
   const rng = new Rng(~context.seedOf(number));
@@ -85,7 +85,7 @@ export function owesProgress(context: SearchContext): boolean {
 
 /**
  * Whether the test itself has asked for liveness. A built-in protocol has one such invariant among
- * many of safety, and the table gives that a share of the runs.
+ * many of safety, and `stalls` gives that a share of the runs.
  */
 function promisesLiveness({ scope }: SearchContext, { config, protocol }: World): boolean {
   // Without a scenario nothing says what is promised. Programs check liveness in timed runs.

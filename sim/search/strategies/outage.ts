@@ -15,6 +15,7 @@ import {
 } from '../../progress/index.ts';
 import { recorderOf } from '../../history/index.ts';
 import { ScopedBounds } from '../bounds.ts';
+import { slowDisks } from '../conditions.ts';
 import { observationOf } from '../observation.ts';
 import { Rng } from '../rng.ts';
 import { finishRun, forever } from '../search-strategy.ts';
@@ -70,6 +71,7 @@ class Outage implements Strategy {
 
   play(): Played {
     const { scope } = this.context;
+    slowDisks(this.world, this.rng);
     this.goOn(1 + this.rng.below(4 * scope.horizon));
     const mayCutPower = this.mayCutPower();
     const mayCutNetwork =

@@ -1,52 +1,99 @@
 /**
  * A random walk over the enabled choices, weighted by class, because a uniform walk would be
  * dominated by faults. Thomson, Donaldson and Betts, "Concurrency testing using controlled
- * schedulers" (TOPC 2016), find random walks hard to beat.
+ * schedulers" (TOPC 2016), find random walks hard to beat. The seed of a walk may also give it:
+ *
+ * - weights of its own, as in Groce et al., "Swarm testing" (ISSTA 2012);
+ * - a liking for the newest message, so that one exchange ends while the others wait;
+ * - crashes during writes, after Alagappan et al., "Correlated crash vulnerabilities" (OSDI 2016).
  */
-import { ChoiceClass, valueOf, type Enabled, type Strategy } from '../../engine/index.ts';
+import { ChoiceClass, EventKind, valueOf } from '../../engine/index.ts';
+import type { Enabled, Strategy } from '../../engine/index.ts';
 import { Rng } from '../rng.ts';
-import { ordinaryWeights, weighted, type Weights } from '../weights.ts';
+import { untimedRuns, type SearchStrategy } from '../search-strategy.ts';
+import { ordinaryWeights, swarmWeights, weighted, weightsOf, type Weights } from '../weights.ts';
+import { commandWalks } from './command-walk.ts';
+import { endRun } from './end-run.ts';
+
+/** Where walks go command by command, some stay ordinary. */
+const ORDINARY_ONE_IN = 8;
+
+export const randomWalk: SearchStrategy = {
+  name: 'random-walk',
+  source:
+    'Thomson, Donaldson and Betts, Concurrency testing using controlled schedulers, TOPC 2016',
+  begin(context) {
+    const ordinary = untimedRuns(context, (seed) => new RandomWalk(seed), endRun);
+    if (context.scope.hasOnlyCommands !== true) return ordinary;
+    const byCommand = commandWalks(context);
+    return {
+      run(number, watch) {
+        const isOrdinary = context.seedOf(number) % ORDINARY_ONE_IN === 0;
+        return (isOrdinary ? ordinary : byCommand).run(number, watch);
+      },
+    };
+  },
+};
+
+const OWN_WEIGHTS_ONE_IN = 8;
+/** A walk draws one probability per step from each list, in parts per million. */
+const NEWEST_PPM = [0, 0, 300_000, 600_000, 900_000];
+const CRASH_IN_WRITE_PPM = [0, 20_000, 50_000, 100_000];
+/** A node that has crashed in a write restarts soon. */
+const RESTART_PPM = 300_000;
+
+const restartsOnly = weightsOf({ restart: 1 });
 
 export class RandomWalk implements Strategy {
-  readonly name: string;
+  readonly name = 'random-walk';
   readonly order = 'untimed';
   readonly draw = valueOf;
   private readonly rng: Rng;
   private readonly weights: Weights;
+  private readonly newestPpm: number;
+  private readonly crashPpm: number;
+  private restartPpm = 0;
 
-  constructor(seed: number, weights: Weights = ordinaryWeights, name = 'random-walk') {
-    this.name = name;
-    this.rng = new Rng(seed);
-    this.weights = weights;
+  constructor(seed: number) {
+    const rng = new Rng(seed);
+    const hasOwnWeights = rng.below(OWN_WEIGHTS_ONE_IN) === 0;
+    this.rng = rng;
+    this.weights = hasOwnWeights ? swarmWeights(ordinaryWeights, rng) : ordinaryWeights;
+    this.newestPpm = rng.among(NEWEST_PPM);
+    this.crashPpm = rng.among(CRASH_IN_WRITE_PPM);
   }
 
   begin(): void {}
 
   choose(enabled: Enabled): number {
-    const choice = weighted(enabled, this.weights, this.rng);
-    return choice < 0 ? this.rng.below(enabled.count) : choice;
+    const { rng } = this;
+    const crash = rng.happens(this.crashPpm) ? this.crashOfWriter(enabled) : -1;
+    if (crash >= 0) {
+      this.restartPpm = RESTART_PPM;
+      return crash;
+    }
+    const restart = rng.happens(this.restartPpm) ? weighted(enabled, restartsOnly, rng) : -1;
+    if (restart >= 0) return restart;
+    const deliveries = enabled.ends[ChoiceClass.deliver] as number;
+    if (deliveries > 0 && rng.happens(this.newestPpm)) return deliveries - 1;
+    const choice = weighted(enabled, this.weights, rng);
+    return choice < 0 ? rng.below(enabled.count) : choice;
   }
-}
 
-/** 10^(-0.6), 10^(-0.4), …, 10^(0.6), in thousandths. */
-const SCALES: readonly number[] = [251, 398, 631, 1000, 1585, 2512, 3981];
-
-/** The probability that a run omits a class of faults, in parts per million. */
-const OMITTED_PPM = 250_000;
-
-/**
- * A random walk with its own weights for each run. Omitting some kinds of faults leaves more room
- * for the others. Groce et al., "Swarm testing" (ISSTA 2012).
- */
-export function swarmWalk(seed: number): RandomWalk {
-  return new RandomWalk(seed, swarmWeights(ordinaryWeights, new Rng(~seed)), 'swarm-walk');
-}
-
-/** Random weights for one run, near the given ones. Classes of faults may be omitted. */
-export function swarmWeights(weights: Weights, rng: Rng): Weights {
-  return weights.map((weight, choiceClass) => {
-    const isOmitted = rng.happens(OMITTED_PPM) && choiceClass >= ChoiceClass.crash;
-    const scale = SCALES[rng.below(SCALES.length)] as number;
-    return isOmitted || weight === 0 ? 0 : Math.max(1, Math.round((10 * weight * scale) / 1000));
-  });
+  /** The crash of a node with a pending write, or -1 if there is none or the budget is spent. */
+  private crashOfWriter(enabled: Enabled): number {
+    const { ends } = enabled;
+    const writers: number[] = [];
+    for (let i = 0; i < (ends[ChoiceClass.deliver] as number); i++) {
+      const { kind, actor } = enabled.delivery(i);
+      if (kind === EventKind.disk) writers.push(actor);
+    }
+    if (writers.length === 0) return -1;
+    const writer = this.rng.among(writers);
+    const end = ends[ChoiceClass.crash] as number;
+    for (let i = ends[ChoiceClass.crash - 1] as number; i < end; i++) {
+      if (enabled.actor(i) === writer) return i;
+    }
+    return -1;
+  }
 }

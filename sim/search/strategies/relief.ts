@@ -9,7 +9,7 @@ import type { World } from '../../engine/index.ts';
 import {
   decidesByQuorum,
   hasLog,
-  hasOnlyOurCode,
+  tolerates,
   highestDecided,
   loseMessages,
   perform,
@@ -102,13 +102,11 @@ class Relief extends Dice {
     super(seed);
     this.world = world;
     this.scope = scope;
-    // A user's code may rightly rely on timers that never fire early.
-    const isOurs = hasOnlyOurCode(scope);
     const { assumesSynchrony, leaseTimers } = world.protocol;
-    this.mayTimeOut = isOurs && assumesSynchrony !== true && !leaseTimers;
+    this.mayTimeOut = tolerates(scope, 'early-timers') && assumesSynchrony !== true && !leaseTimers;
     this.hasLeaders = mayHaveLeader(world);
-    // A request beside the clients is never retried, and only our protocols expect one.
-    const maySend = world.clients.length === 0 || isOurs;
+    // A request beside the clients is never retried.
+    const maySend = world.clients.length === 0 || tolerates(scope, 'extra-requests');
     this.hasPuts = maySend && (world.protocol.takesPuts ?? !isLeaderless(world));
     this.isLeftToClients = world.clients.length > 0 && this.hasPuts && this.percent(33);
   }

@@ -8,11 +8,8 @@
 import { ChoiceClass, EventKind, mix, valueOf } from '../../engine/index.ts';
 import type { Enabled, PendingEvent, RunInfo, Strategy } from '../../engine/index.ts';
 import { Rng } from '../rng.ts';
-import { untimedStrategy } from '../search-strategy.ts';
-import { endRun } from './end-run.ts';
-import { swarmWeights } from './random-walk.ts';
 import type { ScopedBounds } from '../bounds.ts';
-import { weighted, weightsOf, type Weights } from '../weights.ts';
+import { swarmWeights, weighted, weightsOf, type Weights } from '../weights.ts';
 
 /** Actions that may happen out of turn. Firing a timer early advances time to its deadline. */
 const actions = weightsOf({
@@ -53,15 +50,8 @@ const REBOOT_PPM = 400_000;
 const clientsOnly = weightsOf({ client: 1 });
 const restartsOnly = weightsOf({ restart: 1 });
 
-export const staleLeader = untimedStrategy(
-  'stale-leader',
-  'after Alquraan et al., Network-partitioning failures in cloud systems, OSDI 2018',
-  (seed, { bounds }) => new StaleLeader(seed, bounds),
-  endRun,
-);
-
 export class StaleLeader implements Strategy {
-  readonly name = 'stale-leader';
+  readonly name = 'takeover';
   readonly order = 'untimed';
   readonly draw = valueOf;
   private readonly seed: number;

@@ -1,7 +1,6 @@
-/** The strategies whose every run ends in a check of progress. They differ in the run before it. */
+/** Every run ends in a check of progress. Its seed draws what happens before that. */
 import { timed } from '../../engine/index.ts';
 import { phasesRunner } from '../phases/index.ts';
-import { defaultLiveness, type LivenessOptions } from '../../progress/index.ts';
 import { Rng } from '../rng.ts';
 import { finishRun, type SearchContext, type SearchStrategy } from '../search-strategy.ts';
 import type { Watch } from '../search-strategy.ts';
@@ -20,70 +19,37 @@ const MOST_HALVINGS = 5;
  */
 const SHARES = { relief: 15, reliefWithoutLeader: 3, phases: 4, walk: 1, scheduleAlone: 10 };
 
-export const stalls = checking(
-  'stalls',
-  'a node replaces one that dies by degrees; after the liveness mode of TigerBeetle VOPR',
-  (context) => {
-    const start = context.copy(0, timed);
-    const hasSchedule = start.eventIndex >= 0;
-    const relief: PlayPrefix = (number, watch) => playRelief(context, number, watch);
-    const shares: [PlayPrefix, number][] = [
-      [relief, mayHaveLeader(start) ? SHARES.relief : SHARES.reliefWithoutLeader],
-      [phasesIn(context), SHARES.phases],
-      [walksIn(context), SHARES.walk],
-      [scheduleAlone(context), hasSchedule ? SHARES.scheduleAlone : 0],
-    ];
-    const tickets = shares.flatMap(([play, share]) => Array.from({ length: share }, () => play));
-    return (number, watch) => {
-      const ticket = new Rng(context.seedOf(number) + 3).below(tickets.length);
-      return (tickets[ticket] as PlayPrefix)(number, watch);
+export const stalls: SearchStrategy = {
+  name: 'stalls',
+  source: 'a node replaces one that dies by degrees; after the liveness mode of TigerBeetle VOPR',
+  begin(context) {
+    const prefixes = prefixesIn(context);
+    return {
+      run(number, watch) {
+        const play = new Rng(context.seedOf(number) + 3).among(prefixes);
+        const { world, events, victim, mayBeLong = false } = play(number, watch);
+        return mayBeLong && mayHaveBackedOff(context, world)
+          ? finishRun(context, number, world, events)
+          : withProgressCheck(context, number, world, events, watch, { victim });
+      },
     };
   },
-);
+};
 
-/** Only the runs of `stalls` that begin with a random walk. */
-export function livenessStrategy(options: LivenessOptions = defaultLiveness): SearchStrategy {
-  return checking('liveness', 'after the liveness mode of TigerBeetle VOPR', walksIn, options);
-}
-
-export const liveness: SearchStrategy = livenessStrategy();
-
-/** Only those that begin with `phases`. */
-export const phasesLiveness = checking(
-  'phases-liveness',
-  'phases, then a liveness check (Schism)',
-  phasesIn,
-);
-
-export function isOfStalls(strategy: SearchStrategy): boolean {
-  return strategy === stalls || strategy === liveness || strategy === phasesLiveness;
-}
-
-function checking(
-  name: string,
-  source: string,
-  prefixesIn: (context: SearchContext) => PlayPrefix,
-  { boundUs, requests }: LivenessOptions = defaultLiveness,
-): SearchStrategy {
-  return {
-    name,
-    source,
-    begin(context) {
-      const play = prefixesIn(context);
-      return {
-        run(number, watch) {
-          const { world, events, victim, mayBeLong = false } = play(number, watch);
-          return mayBeLong && mayHaveBackedOff(context, world)
-            ? finishRun(context, number, world, events)
-            : withProgressCheck(context, number, world, events, watch, {
-                boundUs,
-                requests,
-                victim,
-              });
-        },
-      };
-    },
-  };
+/** Each is listed as often as its share says. */
+function prefixesIn(context: SearchContext): PlayPrefix[] {
+  const start = context.copy(0, timed);
+  const hasSchedule = start.eventIndex >= 0;
+  const relief: PlayPrefix = (number, watch) => playRelief(context, number, watch);
+  const reliefs = mayHaveLeader(start) ? SHARES.relief : SHARES.reliefWithoutLeader;
+  const shares: [PlayPrefix, number][] = [
+    // A relief is written for protocols and classes whose nodes do not lie.
+    [relief, start.adversary === null && context.scope.topology === undefined ? reliefs : 0],
+    [phasesIn(context), SHARES.phases],
+    [walksIn(context), SHARES.walk],
+    [scheduleAlone(context), hasSchedule ? SHARES.scheduleAlone : 0],
+  ];
+  return shares.flatMap(([play, share]) => Array.from({ length: share }, () => play));
 }
 
 function walksIn(context: SearchContext): PlayPrefix {

@@ -16,12 +16,16 @@
 import { ChoiceClass, Choices, EventKind, run, timed, valueOf } from '../../engine/index.ts';
 import type { PendingEvent, Request, Strategy, World } from '../../engine/index.ts';
 import { ScopedBounds } from '../bounds.ts';
+import { driftBoundOf } from '../../faults/index.ts';
 import { setConditions } from '../conditions.ts';
 import { Rng } from '../rng.ts';
-import { forever, type SearchStrategy } from '../search-strategy.ts';
+import { forever, untimedRuns, type SearchStrategy } from '../search-strategy.ts';
 import { observationOf } from '../observation.ts';
-import { staleLeader } from './stale-leader.ts';
+import { endRun } from './end-run.ts';
+import { StaleLeader } from './stale-leader.ts';
 
+/** With leases, some runs follow no steps, and only keep the old leader unaware. */
+const UNPLANNED_ONE_IN = 2;
 /** A restart may erase a promise to the leader. A quorum must forget, so few are spared. */
 const RESTARTS_ONE_IN = 3;
 const SPARED_ONE_IN = 4;
@@ -38,14 +42,19 @@ export const takeover: SearchStrategy = {
   name: 'takeover',
   source: 'the earliest change of leader, then requests to the old one (Schism)',
   begin(context) {
+    const unaware = untimedRuns(context, (seed) => new StaleLeader(seed, context.bounds), endRun);
+    const start = context.copy(0, timed);
     // Without a client for each leader, all that is left is to keep the old one unaware.
-    if (context.copy(0, timed).clients.length < 2) return staleLeader.begin(context);
+    if (start.clients.length < 2) return unaware;
+    const hasLeases = driftBoundOf(start) !== null;
     const { scope } = context;
     const bounds = new ScopedBounds({ ...scope, operations: 2 * scope.operations });
     const choices = new Choices(bounds);
     return {
       run(number, watch) {
         const seed = context.seedOf(number);
+        if (hasLeases && new Rng(seed + 5).below(UNPLANNED_ONE_IN) === 0)
+          return unaware.run(number, watch);
         const { world } = new Takeover(seed, bounds, choices, (by) => context.copy(number, by));
         watch?.(world);
         setConditions(world, new Rng(~seed), scope);

@@ -1,4 +1,4 @@
-/** Makes attempts: a few turns each, from the initial world or from a kept one. */
+/** One run of `turns`. It makes attempts: a few turns each, from the initial world or from a kept one. */
 import type { Rng } from '../rng.ts';
 import type { Played, SearchContext, Watch } from '../search-strategy.ts';
 import { LATEST_CHECK_US, owesProgress, withProgressCheck } from '../strategies/end-run.ts';
@@ -40,8 +40,6 @@ export class Explorer {
 
   /** Makes attempts for about `budget` events. The result is the one that fails, or the last. */
   run(rng: Rng, budget: number, watch?: Watch): Played {
-    const before = this.events;
-    const countedBefore = this.store.counted;
     for (let attempts = 1; ; attempts++) {
       const position = this.attempt(rng);
       const checkSeed = this.isCheckDue(position) ? rng.bits() : null;
@@ -53,11 +51,11 @@ export class Explorer {
       this.events += checkEvents;
       // A copy may behave differently, for example if two fields of a state were one object.
       if (played.violation !== null) played = repeat();
-      const events = this.events - before;
+      const { events } = this;
       // Attempts count too, because nothing may be left to happen in a world.
-      const spent = events + attempts + (this.store.counted - countedBefore) / FEATURES_PER_EVENT;
+      const spent = events + attempts + this.store.counted / FEATURES_PER_EVENT;
       if (played.violation === null && spent < budget) continue;
-      return { ...(watch === undefined ? played : repeat(watch)), events, repeat };
+      return { ...(watch === undefined ? played : repeat(watch)), events };
     }
   }
 

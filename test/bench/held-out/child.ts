@@ -3,7 +3,7 @@ import { writeSync } from 'node:fs';
 import { searchOf } from '../../../sim/pipeline/index.ts';
 import { changed, subject } from '../../../sim/load/run/index.ts';
 import { earlyWarningsOf, setting } from '../../../sim/scenario/index.ts';
-import { BLOCK, exploreBatch } from '../../../sim/search/index.ts';
+import { BATCH, exploreBatch } from '../../../sim/search/index.ts';
 import * as ledger from './ledger.ts';
 
 /** The benchmark limits processor time, and tests count runs. */
@@ -28,7 +28,7 @@ let runs = 0;
 
 // A block of runs takes seconds and cannot be interrupted, so the process ends from within it.
 for (let block = 0; ; block++) {
-  exploreBatch(search, block * BLOCK, (block + 1) * BLOCK, (_run, violation) => {
+  exploreBatch(search, block * BATCH, (block + 1) * BATCH, (_run, violation) => {
     runs++;
     const { user, system } = process.cpuUsage(since);
     const cpuMs = Math.round((user + system) / 1000);

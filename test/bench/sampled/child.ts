@@ -2,12 +2,7 @@
 import { changed, subject, type ProtocolModule } from '../../../sim/load/run/index.ts';
 import { searchFor } from '../../../sim/pipeline/target.ts';
 import { earlyWarningsOf, setting } from '../../../sim/scenario/index.ts';
-import {
-  runBatch,
-  type Portfolio,
-  type Search,
-  type SearchStrategy,
-} from '../../../sim/search/index.ts';
+import { runBatch, type Portfolio, type Search } from '../../../sim/search/index.ts';
 
 export interface Plan {
   readonly seeds: readonly string[];
@@ -39,7 +34,10 @@ export function trialsOf(scenario: string, plan: Plan, module?: ProtocolModule):
     const whole = timed(search, plan.limitMs);
     if (plan.leavesOut && whole.finder !== null) {
       const portfolio = without(search.portfolio, whole.finder);
-      trials.push({ ...whole, withoutFinder: timed({ ...search, portfolio }, plan.limitMs) });
+      const withoutFinder = portfolio.shares.some(({ weight }) => weight > 0)
+        ? timed({ ...search, portfolio }, plan.limitMs)
+        : { finder: null, ms: plan.limitMs, runs: 0 };
+      trials.push({ ...whole, withoutFinder });
     } else {
       trials.push(whole);
       // A miss costs the most time, and says nothing about any strategy.
@@ -50,31 +48,19 @@ export function trialsOf(scenario: string, plan: Plan, module?: ProtocolModule):
 }
 
 export function timed(search: Search, limitMs: number): Searched {
-  if (search.portfolio.arms.length === 0) return { finder: null, ms: limitMs, runs: 0 };
   const since = process.cpuUsage();
   const playing = runBatch(search, 0, Infinity);
   for (let ms = 0; ;) {
     const { done, value } = playing.next(ms < limitMs);
     const { user, system } = process.cpuUsage(since);
     ms = Math.round((user + system) / 1000);
-    if (done === true) return { finder: value.found?.arm ?? null, ms, runs: value.runs };
+    if (done === true) return { finder: value.found?.strategy ?? null, ms, runs: value.runs };
   }
 }
 
-export function without(
-  { arms, later, blocks, bySeed, scout }: Portfolio,
-  name: string,
-): Portfolio {
-  // The allotment gives a strategy the runs of its seeded form, so the two leave together.
-  const familyOf = (one: string): string => one.replace(/^seeded-/, '');
-  const stays = ({ arm }: { arm: SearchStrategy }): boolean =>
-    familyOf(arm.name) !== familyOf(name);
+export function without({ shares }: Portfolio, name: string): Portfolio {
   return {
     name: `without ${name}`,
-    arms: arms.filter(stays),
-    blocks: blocks.filter(stays),
-    ...(later && { later: later.filter(stays) }),
-    ...(bySeed && stays(bySeed) && { bySeed }),
-    ...(scout && stays({ arm: scout }) && { scout }),
+    shares: shares.filter(({ strategy }) => strategy.name !== name),
   };
 }

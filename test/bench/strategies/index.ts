@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { openPrograms } from '../../../sim/frontends/simulate/index.ts';
 import { searchFor } from '../../../sim/pipeline/target.ts';
 import { settlerOf } from '../../../sim/load/run/subject.ts';
-import { arms } from '../../../sim/search/index.ts';
+import { strategies } from '../../../sim/search/index.ts';
 import { testOf, type Pair } from '../bugs/pair.ts';
 import { pairs } from '../bugs/pairs.ts';
 import { trialOf, type Bug, type Trial } from './trial.ts';
@@ -28,7 +28,7 @@ export async function strategiesBench(options: Options): Promise<object> {
       console.error(JSON.stringify({ seed, ...trials.at(-1) }));
     }
   }
-  const rows = arms.map(({ name }) => [name, summary(name, trials, Number(work))] as const);
+  const rows = strategies.map(({ name }) => [name, summary(name, trials, Number(work))] as const);
   const missed = trials.filter(({ finder }) => finder === null).map(({ bug }) => bug);
   return { searches: trials.length, missed: missed.join(' '), ...Object.fromEntries(rows) };
 }

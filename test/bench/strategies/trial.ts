@@ -39,18 +39,21 @@ export async function trialOf({ search, isBug, settle }: Bug, budget: number): P
     if (finds.push({ name, played, work, spent: [...spent] }) === 1) work -= spent.get(name) ?? 0;
     return played;
   };
-  const portfolio = mapped(search.portfolio, (arm) => {
-    names.add(arm.name);
+  const portfolio = mapped(search.portfolio, (strategy) => {
+    names.add(strategy.name);
     return {
-      ...arm,
+      ...strategy,
       begin(context) {
-        const runs = arm.begin(context);
+        const runs = strategy.begin(context);
         return {
           run: (number) => runs.run(number),
           *inSlices(number) {
             // The finder's further runs are not played.
-            if (finds[0]?.name === arm.name) return finds[0].played;
-            return note(arm.name, runs.inSlices ? yield* runs.inSlices(number) : runs.run(number));
+            if (finds[0]?.name === strategy.name) return finds[0].played;
+            return note(
+              strategy.name,
+              runs.inSlices ? yield* runs.inSlices(number) : runs.run(number),
+            );
           },
         };
       },
@@ -68,20 +71,10 @@ export async function trialOf({ search, isBug, settle }: Bug, budget: number): P
   return { finder, work: first?.work ?? budget, without: Object.fromEntries(without) };
 }
 
-/** A strategy that is listed twice stays one, because the allotment learns by identity. */
-function mapped(portfolio: Portfolio, change: (arm: SearchStrategy) => SearchStrategy): Portfolio {
-  const changed = new Map<SearchStrategy, SearchStrategy>();
-  const one = <Entry extends { readonly arm: SearchStrategy }>(entry: Entry): Entry => {
-    const arm = changed.get(entry.arm) ?? change(entry.arm);
-    changed.set(entry.arm, arm);
-    return { ...entry, arm };
-  };
-  const { arms, blocks, later, bySeed } = portfolio;
-  return {
-    ...portfolio,
-    arms: arms.map(one),
-    blocks: blocks.map(one),
-    ...(later && { later: later.map(one) }),
-    ...(bySeed && { bySeed: one(bySeed) }),
-  };
+function mapped(
+  portfolio: Portfolio,
+  change: (strategy: SearchStrategy) => SearchStrategy,
+): Portfolio {
+  const shares = portfolio.shares.map((share) => ({ ...share, strategy: change(share.strategy) }));
+  return { ...portfolio, shares };
 }

@@ -8,7 +8,7 @@ import { openAsWritten, tryChanged, type Subject } from '../../../sim/load/run/i
 import { searchOf } from '../../../sim/pipeline/index.ts';
 import type { Reason } from '../../../sim/reasons/index.ts';
 import { setting, type Edit } from '../../../sim/scenario/index.ts';
-import { arms, explore, type Portfolio, type Search } from '../../../sim/search/index.ts';
+import { strategies, explore, type Portfolio, type Search } from '../../../sim/search/index.ts';
 import { runScenario, type RunObserver } from '../../../sim/trace/index.ts';
 import { SYNC_MS, WITNESS_FOLDER, type Column } from './columns.ts';
 import { lineOf, symptomsIn, type Line, type Noticed } from './symptoms.ts';
@@ -29,10 +29,9 @@ export interface Result {
 
 const TIMED: Portfolio = {
   name: 'timed',
-  arms: arms
+  shares: strategies
     .filter(({ name }) => ['aimed', 'timelines'].includes(name))
-    .map((arm) => ({ arm, weight: 1 })),
-  blocks: [],
+    .map((strategy) => ({ strategy, weight: 1 })),
 };
 
 export class Lab {

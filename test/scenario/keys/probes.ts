@@ -2,7 +2,7 @@
 import type { Subject } from '../../../sim/load/run/index.ts';
 import { usualRunOf } from '../../../sim/pipeline/ending/usual-run.ts';
 import type { Failure } from '../../../sim/play/run.ts';
-import { totalOutagesOf } from '../../../sim/pipeline/find/deep-bugs.ts';
+import { hasTotalOutages } from '../../../sim/pipeline/find/deep-bugs.ts';
 import { searchOf } from '../../../sim/pipeline/index.ts';
 import { isIndependentOfTime } from '../../../sim/shrink/any-order.ts';
 import { lessonEntry } from '../../../sim/report/viewer/lessons.ts';
@@ -143,7 +143,7 @@ export function probesFor(kind: KindOfNodes): Readonly<Record<ScenarioKey, Probe
       value: [kind === 'class' ? 'clock' : 'cut-broadcast'],
       read: (opened) => searchOf(opened, { seed: '1' }).scope.extraFaults,
     },
-    total_outages: { value: kind !== 'built-in' && kind !== 'class', read: totalOutagesOf },
+    total_outages: { value: kind !== 'built-in' && kind !== 'class', read: hasTotalOutages },
     known: { value: [{ invariant: NEVER, message: 'never' }], given: FAILING },
     expect: { value: 'violates' },
     strict: {

@@ -11,7 +11,7 @@ import {
   type Scenario,
 } from '../../../scenario/index.ts';
 import {
-  BLOCK,
+  BATCH,
   defaultPortfolio,
   portfolioFor,
   runBatch,
@@ -33,7 +33,7 @@ import { catalogueOf, lampsOf, mutantsOf } from './setup.ts';
 import { storedHarm } from './stored.ts';
 
 /** A class does not wait for longer than these take: some seconds each. */
-const mostRuns = (protocol: string): number => (protocol === 'pbft' ? BLOCK / 4 : 4 * BLOCK);
+const mostRuns = (protocol: string): number => (protocol === 'pbft' ? BATCH / 4 : 4 * BATCH);
 const SHRINK_EVENTS = 200_000;
 const RUNS_A_SLICE = 32;
 /** A shrink cannot remove a detour that its run depends on, but another run may lack it. */
@@ -137,10 +137,6 @@ function* searchOf(
     scope: scopeFor(scenario.cluster_config.nodes, scenario.workload !== undefined),
     portfolio: portfolioFor(defaultPortfolio, {
       mayLie: mayLie(scenario.network_assumptions),
-      leansOnClocks: false,
-      writesTakeTime: false,
-      promisesProgress: false,
-      assumesSynchrony: false,
     }),
     seed: '1',
   };

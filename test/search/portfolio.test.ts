@@ -2,20 +2,19 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
-  arms,
+  strategies,
   defaultPortfolio,
   portfolioFor,
   strategiesIgnoringModel,
 } from '../../sim/search/index.ts';
-import type { AboutWorld, SearchStrategy } from '../../sim/search/index.ts';
+import type { Traits, SearchStrategy } from '../../sim/search/index.ts';
 
 const flag = fc.boolean();
-const worlds: AboutWorld[] = fc.sample(
+const worlds: Traits[] = fc.sample(
   fc.record({
     mayLie: flag,
     toleratesLies: flag,
     leansOnClocks: flag,
-    writesTakeTime: flag,
     promisesProgress: flag,
     needsWholePhase: flag,
     assumesSynchrony: flag,
@@ -31,25 +30,27 @@ const worlds: AboutWorld[] = fc.sample(
 );
 const withModel = worlds.map((world) => ({ ...world, faults: { pause: ['n1'] } }));
 
-function strategiesOf(world: AboutWorld): SearchStrategy[] {
-  const { arms: first, later = [], blocks, bySeed, scout } = portfolioFor(defaultPortfolio, world);
-  const rows = [...first, ...later, ...blocks];
-  return [...rows.map(({ arm }) => arm), bySeed?.arm, scout].filter((arm) => arm !== undefined);
+function strategiesOf(world: Traits): SearchStrategy[] {
+  return portfolioFor(defaultPortfolio, world).shares.map(({ strategy }) => strategy);
 }
 
-test('every world has strategies for its first runs, and a user can name them all', () => {
+test('every world has strategies to draw, and a user can name them all', () => {
   const all = [...worlds, ...withModel];
-  expect(all.filter((world) => portfolioFor(defaultPortfolio, world).arms.length === 0)).toEqual(
-    [],
-  );
   expect(
-    all.flatMap(strategiesOf).filter(({ name }) => !arms.some((arm) => arm.name === name)),
+    all.filter(
+      (world) => !portfolioFor(defaultPortfolio, world).shares.some(({ weight }) => weight > 0),
+    ),
+  ).toEqual([]);
+  expect(
+    all
+      .flatMap(strategiesOf)
+      .filter(({ name }) => !strategies.some((strategy) => strategy.name === name)),
   ).toEqual([]);
 });
 
 test('a world with a fault model gets no strategy that ignores it', () => {
   const used = withModel.flatMap(strategiesOf);
-  expect(strategiesIgnoringModel.filter((arm) => used.includes(arm))).toEqual([]);
+  expect(strategiesIgnoringModel.filter((strategy) => used.includes(strategy))).toEqual([]);
 });
 
 test('a protocol that assumes synchrony gets only crashes', () => {

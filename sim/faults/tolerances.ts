@@ -1,0 +1,13 @@
+/**
+ * Conditions that a right protocol need not survive. A search adds each only to the runs of a
+ * protocol or class that declares it. docs/protocol-reference.md explains them.
+ */
+export const TOLERANCES = [
+  'early-timers',
+  'extra-requests',
+  'wrong-clocks',
+  'any-quorum',
+  'total-outages',
+] as const;
+
+export type Tolerance = (typeof TOLERANCES)[number];

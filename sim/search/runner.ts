@@ -1,0 +1,68 @@
+/** Makes a run from its strategy and its seed, for a search, a property and a campaign alike. */
+import { withMemberChecks } from './class-runs.ts';
+import { hasSeries, phases } from './phases/index.ts';
+import { withReadProbe } from './read-probe/index.ts';
+import { SearchContext, SHARED_SEED } from './search-strategy.ts';
+import type { MakeWorld, Played, Runs, SearchStrategy, Watch } from './search-strategy.ts';
+import type { Scope } from './scope.ts';
+import { randomWalk } from './strategies/random-walk.ts';
+import { stalls } from './strategies/stalls.ts';
+import { takeover } from './strategies/takeover.ts';
+import { reigns } from './reigns/index.ts';
+import { turns } from './turns/index.ts';
+
+/** The strategies whose runs the read probe follows. */
+const PROBED = [phases, stalls, takeover, randomWalk];
+
+/** One run of a class in this many gets the commands of a check, which cost most of a run. */
+const CHECKED_ONE_IN = 3;
+
+/** It keeps only what saves time, so no run depends on an earlier one. */
+export class Runner {
+  readonly context: SearchContext;
+  private readonly prepared = new Map<SearchStrategy, Runs>();
+  /** The strategies with a run that was too long for one step of the protocol. */
+  private readonly long = new Set<SearchStrategy>();
+
+  constructor({ makeWorld, scope }: { makeWorld: MakeWorld; scope: Scope }, seed = SHARED_SEED) {
+    this.context = new SearchContext(makeWorld, scope, seed);
+  }
+
+  run(strategy: SearchStrategy, runSeed: number, watch?: Watch): Played {
+    const play = (): Played => this.runsOf(strategy).run(runSeed, watch);
+    // A run that is given up would show its first events twice.
+    if (watch !== undefined || this.long.has(strategy)) return play();
+    return this.context.supervised(play, () => {
+      this.long.add(strategy);
+      this.prepared.delete(strategy);
+      return play();
+    });
+  }
+
+  /** Like `run`, but a timed run yields regularly, so that the caller can abandon it. */
+  *inSlices(strategy: SearchStrategy, runSeed: number): Generator<void, Played, void> {
+    const runs = this.runsOf(strategy);
+    return runs.inSlices ? yield* runs.inSlices(runSeed) : this.run(strategy, runSeed);
+  }
+
+  private runsOf(strategy: SearchStrategy): Runs {
+    const runs = this.prepared.get(strategy) ?? prepare(strategy, this.context);
+    this.prepared.set(strategy, runs);
+    return runs;
+  }
+}
+
+function prepare(strategy: SearchStrategy, context: SearchContext): Runs {
+  const { checksMembers, probesReads } = context.scope;
+  const own = strategy.begin(context);
+  // A correct node may need longer than a check allows: to catch up with a series, or because
+  // many leaders in a row have made it back off.
+  const isChecked = checksMembers === true && strategy !== reigns && strategy !== turns;
+  const runs = isChecked
+    ? withMemberChecks(own, context, {
+        oneIn: strategy === stalls ? 1 : CHECKED_ONE_IN,
+        isExempt: (runSeed) => strategy === phases && hasSeries(context, runSeed),
+      })
+    : own;
+  return probesReads === true && PROBED.includes(strategy) ? withReadProbe(runs, context) : runs;
+}

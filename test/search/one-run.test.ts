@@ -1,0 +1,68 @@
+/** A search, a property, a thread and a campaign make the same run from the same seed. */
+import * as fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { schedules, subject } from '../../sim/api/property.ts';
+import { fingerprintText } from '../../sim/engine/index.ts';
+import { perform } from '../../sim/frontends/campaign/perform.ts';
+import { sourceOf } from '../../sim/load/run/index.ts';
+import { task } from '../../sim/pipeline/find/search.ts';
+import { search, searchFor } from '../../sim/pipeline/index.ts';
+import { exploreBatch, Runner, type Search } from '../../sim/search/index.ts';
+import { slow } from '../helpers/slow.ts';
+
+const RUNS = 24;
+const SEED = 1;
+
+const leased = {
+  protocol: 'raft',
+  cluster_config: { nodes: 3 },
+  options: { reads: 'lease' },
+  workload: { clients: 2, operations: 'register' as const },
+};
+const lying = {
+  protocol: 'pbft',
+  cluster_config: { nodes: 4 },
+  network_assumptions: { byzantine: true },
+};
+
+async function expectSameRuns(scenario: typeof leased | typeof lying): Promise<void> {
+  const target = { subject: subject(scenario), seed: String(SEED) };
+  const ends: string[] = [];
+  const noting: Search = {
+    ...searchFor(target),
+    count: (world) => void ends.push(fingerprintText(world)),
+  };
+  exploreBatch(noting, 0, RUNS);
+  const values = fc.sample(schedules(target.subject), { seed: SEED, numRuns: RUNS });
+  expect(values.map(({ world }) => fingerprintText(world))).toEqual(ends);
+  expect(new Set(ends).size).toBe(RUNS);
+
+  const whole = await search(target, { runs: RUNS });
+  expect(whole.strategies.size).toBeGreaterThan(3);
+
+  // A thread may get any runs, in any order.
+  const division = { from: 0, to: RUNS, isByRun: true, work: Infinity, seen: [] };
+  const inThread = await task.open({ ...target, ...division, subject: sourceOf(target.subject) });
+  let events = 0;
+  for (let run = RUNS - 1; run >= 0; run--) events += (await inThread(run, () => {})).events;
+  expect(events).toBe(whole.events);
+
+  const job = { file: 'test.yaml', arm: 'portfolio', seed: target.seed, runs: RUNS, level: 0 };
+  expect(await perform(job, target.subject, () => {})).toMatchObject({
+    events: whole.events,
+    tally: whole.tally,
+  });
+}
+
+test('with leases', () => expectSameRuns(leased));
+
+slow('with lies', () => expectSameRuns(lying));
+
+slow.each([leased, lying])('no strategy of $protocol remembers an earlier run', (scenario) => {
+  const searched = searchFor({ subject: subject(scenario), seed: '1' });
+  const used = new Runner(searched);
+  for (const { strategy } of searched.portfolio.shares) {
+    const ends = [1, 2, 3].map((seed) => fingerprintText(used.run(strategy, seed).world));
+    expect(fingerprintText(new Runner(searched).run(strategy, 3).world)).toBe(ends[2]);
+  }
+});
