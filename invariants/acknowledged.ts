@@ -65,7 +65,9 @@ class AcknowledgedSurvives implements Monitor {
   }
 
   get isVacuous(): boolean {
-    return this.known.size === 0;
+    // A new primary acknowledges a no-op of its own, which is no write.
+    for (const { entry } of this.known.values()) if (entry.request !== null) return false;
+    return true;
   }
 
   afterEvent(world: WorldView, node: number): Finding | null {

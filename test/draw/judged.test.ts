@@ -28,6 +28,11 @@ slow('a mutant that needs more nodes than the draw has gets a world (seed 1)', (
   expect(withoutSubject(entryOf(mutant.protocol), mutant, 1)).toEqual([]);
 });
 
+slow('the no-op of a new primary is no acknowledged write (seed 1829)', () => {
+  const mutant = mutantOf('promotes-first-answer');
+  expect(withoutSubject(entryOf(mutant.protocol), mutant, 1829)).toEqual([]);
+});
+
 slow.each(entries)(
   '$name shows no progress while its nodes ignore each other (seed 1)',
   (entry) => {
@@ -51,6 +56,7 @@ slow.each([
 
 slow.each([
   { id: 'abd-timestamp-reused', seed: 305 },
+  { id: 'abd-quorums-do-not-meet', seed: 686 },
   { id: 'cut-receipt-skips-gap', seed: 352 },
   { id: 'gap-log-shipping', seed: 674 },
   { id: 'gap-log-shipping', seed: 1036 },

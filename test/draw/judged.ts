@@ -109,7 +109,10 @@ export function happensAlways(mutant: MutantEntry): boolean {
 /** Such a bug happens in other clusters too, so its invariants cannot hold in all runs. */
 export function withConstantBug(entry: ProtocolEntry, mutant: MutantEntry, seed: number): string[] {
   if (!happensAlways(mutant)) return [];
-  const subject = mutantWorld(entry, mutant, seed, () => ({}));
+  const { cluster_config } = mutantScenario(mutant, entry);
+  // An order that is usual among its own nodes may be rare among more.
+  const size = mutant.needs.includes('reorder') ? { cluster_config } : {};
+  const subject = mutantWorld(entry, mutant, seed, () => size);
   const checked = subject.prepare('1').world.invariants.map(({ id }) => id);
   const ids = mutant.violates.filter((id) => checked.includes(id));
   const allHold = (runSeed: string): boolean => {

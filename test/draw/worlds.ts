@@ -81,6 +81,8 @@ function worldsIn(
         ...faults.keys,
         ...(faults.hasWideSteps && { retry: withLongSessions(cluster['retry'] as Keys) }),
         ...(command === 'search' && { max_events: MOST_EVENTS, ...extra }),
+        // The command refuses to search a run that stops there.
+        ...(command === 'search' && 'schedule' in faults.keys && { after_schedule: 'continue' }),
       };
       const world = opened(keys, command, entry);
       if (world === null || replacesDestroyed(world.subject.scenario)) return null;
