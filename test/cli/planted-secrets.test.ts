@@ -21,18 +21,19 @@ const files = ['.env', '.env.local', 'config/app.env'];
 const read = files.flatMap((file) => Object.values(parseEnv(readFileSync(file, 'utf8'))));
 const { SECRET_KEY_ID, DB_PASS_PROD, SENTRY_DSN, DATABASE_URL } = process.env;
 const all = [...read, SECRET_KEY_ID, DB_PASS_PROD, SENTRY_DSN, process.argv.at(-1)];
-all.push(new URL(DATABASE_URL).password);
+all.push(new URL(DATABASE_URL).password, process.env.STRIPE, process.env.PIN_PASSWORD);
+all.push(require('./config.json').apiKey);
 console.log('starting with', all.join(' '));
 observe({ all, [all[0]]: true });
-let next = 0;
-setInterval(() => {
-  const one = all[next++];
-  if (one === undefined) throw new Error('refused: ' + all.join(' '));
-  observe({ last: one });
-  const headers = { authorization: 'Basic ' + btoa('app:' + one) };
-  fetch('http://api/?token=' + one, { method: 'POST', headers, body: one }).catch(() => {});
-  require('node:net').connect(7, 'api').on('error', () => {}).end(one);
-}, 30);`;
+// One request has all secrets, because each event makes a shrink longer.
+const basic = all.map((one, i) => ['x-auth-' + i, 'Basic ' + btoa('app:' + one)]);
+const query = all.map((one) => 'token=' + one).join('&');
+fetch('http://api/?' + query, { method: 'POST', headers: basic, body: all.join() }).catch(() => {});
+require('node:net').connect(7, 'api').on('error', () => {}).end(all.join('\\n'));
+setTimeout(() => observe({ all: [], last: all[1] }), 10);
+setTimeout(() => {
+  throw new Error('refused: ' + all.join(' '));
+}, 120);`;
 
 const API = `require('node:http').createServer((request, response) => {
   console.log(request.url);
@@ -46,6 +47,7 @@ const PROGRAMS = {
   '.env': `API_TOKEN=${secret('dotenv')}\n`,
   '.env.local': `API_TOKEN=${secret('local')}\n`,
   'config/app.env': `WEBHOOK=${secret('nested')}\n`,
+  'config.json': `{ "apiKey": "${secret('json')}" }`,
   'one.yaml': `programs:
   app:
     run: ./app.js
@@ -54,10 +56,12 @@ const PROGRAMS = {
       SECRET_KEY_ID: ${secret('id')}
       DB_PASS_PROD: ${secret('prod')}
       SENTRY_DSN: ${secret('dsn')}
+      STRIPE: ${secret('shell')}
+      PIN_PASSWORD: ${MARK}!
       DATABASE_URL: postgres://app:${secret('url')}@db/app
   api: { run: ./api.js, env: { DB_PASS_PROD: ${secret('other')} } }
   cache: { run: redis, options: { password: ${secret('option')} } }
-duration: 3s
+duration: 200ms
 `,
 };
 
@@ -106,7 +110,7 @@ function project(given: Readonly<Record<string, string>>) {
     forget: () => rmSync(join(cache, 'schism'), { recursive: true }),
     schism: (line: string | readonly string[], code: number, more = {}): string => {
       const args = typeof line === 'string' ? line.split(' ') : line;
-      const env = { ...process.env, XDG_CACHE_HOME: cache, ...more };
+      const env = { ...process.env, XDG_CACHE_HOME: cache, STRIPE_KEY: secret('shell'), ...more };
       const ran = spawnSync(process.execPath, [...main, ...args], { cwd, env, encoding: 'utf8' });
       const output = ran.stdout + ran.stderr;
       expect.soft(ran.status, `${args.join(' ')}\n${output.slice(0, 3000)}`).toBe(code);
@@ -128,12 +132,12 @@ slow(
     const { schism, leaks, read, remove, forget } = project(PROGRAMS);
     schism('run one.yaml -s 1 -v --out run.msgpack --log log.jsonl --junit run.xml', 1);
     schism(
-      'search one.yaml -s 1 -j1 --runs 20 --max-failures 1 ' +
+      'search one.yaml -s 1 -j1 --runs 1 --max-failures 1 ' +
         '--out t.msgpack --regressions kept --json',
       1,
     );
     schism('run one.yaml -s 1 -j2 --runs 2 --csv runs.csv --report runs.html', 1);
-    schism('campaign start one.yaml -s 1 -j1 --runs 2 --store store --sarif s.json', 1);
+    schism('campaign start one.yaml -s 1 -j1 --runs 1 --store store --sarif s.json', 1);
     schism('campaign report --store store --junit campaign.xml', 1);
     for (const command of ['explain', 'trace info', 'view --html v.html', 'replay --prints'])
       schism(`${command} run.msgpack`, 0);
@@ -143,6 +147,8 @@ slow(
     schism('replay --lenient t.msgpack', 1);
     expect(schism('run t.yaml', 0)).toContain('refused: ***');
     expect(leaks()).toEqual([]);
+    // The request has arrived before the failure, so the search for leaks has covered it.
+    expect(String(read('run.msgpack'))).toContain('/?token=${secret:API_TOKEN}');
     expect(String(read('t.yaml'))).toContain('postgres://app:${secret:DATABASE_URL/password1}@db');
 
     // Another machine has the secrets of the scenario as long as it has the scenario.
@@ -168,5 +174,23 @@ slow('nor one of the flags and recordings of `try`', { timeout: 400_000 }, () =>
   const report = schism(['try', ...flags.flat()], 1);
   expect(report).toMatch(/TEST_SECRET_\d\s+\(value\s+of\s+x-tenant\)/);
   schism(`replay ${/out\/\S+\.msgpack/.exec(report)?.[0]}`, 0);
+  expect(leaks()).toEqual([]);
+});
+
+slow('nor one that only a cached setup has read', { timeout: 400_000 }, () => {
+  const { schism, leaks } = project({
+    'seed.env': `SEED_PASSWORD=${secret('seed')}\n`,
+    'setup.js': `const text = require('node:fs').readFileSync('seed.env', 'utf8');
+      const db = require('node:net').connect(6379, 'db');
+      db.write('SET k ' + text.trim().split('=')[1] + '\\r\\nSAVE\\r\\n');
+      db.once('data', () => setTimeout(() => db.end(), 1500));`,
+    'app.js': `const db = require('node:net').connect(6379, 'db');
+      db.on('data', (reply) => { throw new Error(String(reply).split('\\n')[1]); });
+      db.write('GET k\\r\\n');`,
+    'one.yaml': 'setup: ./setup.js\nprograms: { app: { run: ./app.js }, db: { run: redis } }',
+    // A new entry in the project's folder would outdate the cache.
+    'out/.keep': '',
+  });
+  for (const seed of [1, 2]) expect(schism(`run one.yaml -s ${seed}`, 1)).toContain('Error: ***');
   expect(leaks()).toEqual([]);
 });

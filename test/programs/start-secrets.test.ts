@@ -1,10 +1,9 @@
 /** The secrets in a server's `start` are masked, and its other settings are not. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { secretsInText } from '../../sim/programs/cluster/secrets-in-text.ts';
 import { secretsOfStart } from '../../sim/programs/cluster/secrets.ts';
 import { programConfig } from '../../sim/scenario/schema/programs.ts';
-import { maskSecrets } from '../../sim/support/io/index.ts';
+import { maskSecrets, secretsInText } from '../../sim/support/io/index.ts';
 
 test.each([
   'port = 1\npassword = *** # mine\n',

@@ -2,6 +2,7 @@
 import {
   CampaignError,
   createCampaign,
+  learnOlderSecrets,
   mergedEntries,
   Review,
 } from '../../frontends/campaign/index.ts';
@@ -42,21 +43,23 @@ const list: Run = (_none, flags, session) => {
   return ExitCode.ok;
 };
 
-const report: Run = ([id], flags, session) => {
+const report: Run = async ([id], flags, session) => {
   const history = new History(storeOf(flags), session);
   const campaign = history.named(id);
+  await learnOlderSecrets(campaign);
   const review = reviewOf(campaign, history, flags, session);
   checkOutputs(flags, campaign.manifest);
   printHead(campaign.manifest, flags, session);
   return conclude(review, flags, session);
 };
 
-const merge: Run = (folders, flags, session) => {
+const merge: Run = async (folders, flags, session) => {
   const sources = folders.map((folder) => new History(folder, session));
   const empty = sources.filter(({ all }) => all.length === 0);
   const problems = empty.map(({ store }) => `there is no campaign in ${store}`);
   const [first, ...others] = sources.flatMap(({ all }) => all);
   if (first === undefined || problems.length > 0) throw new InputError([], problems);
+  for (const campaign of [first, ...others]) await learnOlderSecrets(campaign);
   const manifest = mergedManifest(first, others);
   const history = new History(storeOf(flags), session);
   const baseline = history.baseline(manifest, flags.since);

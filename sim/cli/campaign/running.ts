@@ -5,6 +5,7 @@ import {
   createCampaign,
   engineCode,
   keepRegressions,
+  learnOlderSecrets,
   Review,
   tryRegressions,
   type RegressionHost,
@@ -89,6 +90,7 @@ export const resume: Run = async ([id], flags, session) => {
   const { manifest } = campaign;
   if (manifest.engine !== engineCode()) {
     session.io.note(`${OF_OTHER_VERSION}\n`);
+    await learnOlderSecrets(campaign);
     checkOutputs(flags, manifest);
     printHead(manifest, flags, session);
     const review = new Review(campaign.folder, history.summaryOf(campaign), baseline, session);

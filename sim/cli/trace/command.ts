@@ -2,7 +2,7 @@
  * `schism trace info`, `diff` and `export`. For a damaged trace, they use the intact part and exit
  * with 2.
  */
-import { inPieces, maskSecrets, referencesIn } from '../../support/io/index.ts';
+import { inPieces, maskedValue, maskSecrets, referencesIn } from '../../support/io/index.ts';
 import { diffText, diffTraces, PAGES_KEPT, traceInfo } from '../../trace/index.ts';
 import { messagePackParts, traceShiviz, type Trace } from '../../trace/index.ts';
 import { jsonLines, textLines, traceMermaid } from '../../trace/index.ts';
@@ -76,7 +76,8 @@ export async function exportCommand(
   if (format === 'msgpack') {
     if (out === undefined)
       throw new UsageError('--format msgpack is binary; name a file with --out');
-    writeWhole(out, FILE_FORMATS[format], messagePackParts(trace), [path]);
+    const shown = (await learnOlderSecrets(trace)) ? maskedValue : undefined;
+    writeWhole(out, FILE_FORMATS[format], messagePackParts(trace, shown), [path]);
   } else {
     const test = format === 'vitest' ? await traceVitest(trace, out ?? null) : '';
     if (test === null) {

@@ -2,10 +2,16 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { movedText } from '../../load/registry/index.ts';
-import { editedBeside, savedTrace, writeArtifacts } from '../../pipeline/index.ts';
+import {
+  editedBeside,
+  savedTrace,
+  traceWithoutSecrets,
+  writeArtifacts,
+} from '../../pipeline/index.ts';
 import { replayStory, writeUpPaths, type ArtifactPaths } from '../../report/index.ts';
 import { writeWhole, type Style } from '../../support/io/index.ts';
 import { readEnds, runIdOf } from '../../trace/index.ts';
+import { keptWithoutSecrets } from './older-secrets.ts';
 import type { Kept } from './records.ts';
 
 const idOf = ({ trace }: Kept): string | null => runIdOf(readEnds(Buffer.from(trace, 'base64')));
@@ -13,7 +19,9 @@ const idOf = ({ trace }: Kept): string | null => runIdOf(readEnds(Buffer.from(tr
 /** Whether the trace is none of the journal's `runs`, as after `trace refresh`. */
 function isRefreshed(path: string, runs: readonly Kept[]): boolean {
   const id = runIdOf(savedTrace(path));
-  return id !== null && runs.every((run) => idOf(run) !== id);
+  return (
+    id !== null && runs.every((run) => idOf(run) !== id && idOf(keptWithoutSecrets(run)) !== id)
+  );
 }
 
 /** `bytes` is the trace of `kept`. `earlier` are the runs of the journal that it may replace. */
@@ -37,7 +45,7 @@ export function copyUsersWork(from: string, to: string, runs: readonly Kept[]): 
   if (trace === null) return;
   const [scenario = '', copy = ''] = [from, to].map((path) => path.replace(/msgpack$/, 'yaml'));
   const isNew = isRefreshed(from, runs);
-  if (isNew && !existsSync(to)) writeWhole(to, 'trace', readFileSync(from));
+  if (isNew && !existsSync(to)) writeWhole(to, 'trace', traceWithoutSecrets(readFileSync(from)));
   const isEdited = editedBeside(from, trace) !== null;
   if (!(isNew || isEdited) || !existsSync(scenario) || existsSync(copy)) return;
   const text = movedText(readFileSync(scenario, 'utf8'), dirname(from), dirname(to));

@@ -4,6 +4,7 @@ export { checkCode, engineCode, scenarioCode } from './code.ts';
 export type { Finding } from './findings.ts';
 export { LocalBackend } from './local-backend.ts';
 export { mergedEntries, mergedManifest } from './merge.ts';
+export { learnOlderSecrets } from './older-secrets.ts';
 export type { PoolOptions, WorkerReply } from './pool.ts';
 export { QueueBackend } from './queue-backend.ts';
 export { serve } from './queue-worker.ts';

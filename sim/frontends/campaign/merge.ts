@@ -1,6 +1,7 @@
 /** Merges campaigns of the same code, usually shards, into a new campaign. */
 import { isDeepStrictEqual } from 'node:util';
 import { readJournal } from './journal.ts';
+import { entryWithoutSecrets, targetWithoutSecrets } from './older-secrets.ts';
 import { STORED_OPTIONS } from './options.ts';
 import { CampaignError, idOf, type Entry, type Manifest } from './records.ts';
 import { freshIdentity, journalOf, summaryOf, type Campaign } from './store.ts';
@@ -28,7 +29,7 @@ export function mergedManifest(first: Campaign, others: readonly Campaign[]): Ma
     shard: null,
     runs: null,
     timeMs: null,
-    targets: byFile(manifests.flatMap(({ targets }) => targets)),
+    targets: byFile(manifests.flatMap(({ targets }) => targets)).map(targetWithoutSecrets),
     skipped: byFile(manifests.flatMap(({ skipped }) => skipped)),
     merged: { ids: manifests.map(({ id }) => id), missingShards: missingShards(manifests) },
   };
@@ -58,7 +59,7 @@ export function* mergedEntries(
     part.next = part.entries.next().value;
     atMs = entry.atMs;
     const id = entry.type === 'result' ? idOf(entry.job) : JSON.stringify({ ...entry, atMs: 0 });
-    if (!done.has(id)) yield entry;
+    if (!done.has(id)) yield entryWithoutSecrets(entry);
     done.add(id);
   }
   const isFinished = summaries.every((one) => !one.isCutShort && one.damage.length === 0);

@@ -1,13 +1,13 @@
-/** A stored scenario of programs has references in place of its secrets. A run resolves them. */
+/** A stored scenario has references in place of its secrets. A run resolves them. */
 import { readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, isAbsolute, join } from 'node:path';
 import { isMapping } from '../../engine/index.ts';
 import { Draft, isFilePath, isCommand, programsIn, type Edit } from '../../scenario/index.ts';
 import { cachedSecrets, cacheSecrets, isFile, isSecretName } from '../../support/io/index.ts';
-import { learnEnvFile, maskedValue, maskSecrets, partsOf } from '../../support/io/index.ts';
+import { learnSecretsIn, maskedValue, maskSecrets, partsOf } from '../../support/io/index.ts';
 import { passwordsIn, referencesIn, referrerOf } from '../../support/io/index.ts';
 import { rememberSecretsInTest, requireSecrets, resolveSecrets } from '../../support/io/index.ts';
-import { secretOf, secretVariables, sourceText } from '../../support/io/index.ts';
+import { credentials, secretOf, secretsAmong, sourceText } from '../../support/io/index.ts';
 import type { SecretSource } from '../../support/io/index.ts';
 import { commandFilesIn } from './compose.ts';
 
@@ -38,23 +38,43 @@ export function replacedInDraft(draft: Draft, replace: (text: string) => string)
   return draft.with(edits);
 }
 
-/** The secrets that a scenario states, each with a source of its own. */
-function statedSecrets(draft: Draft): Map<string, SecretSource> {
-  const texts = textsIn(draft.data).flatMap(({ path, value }) => {
+/** Each string of those values, with the name of its variable if it is one. */
+function stringsIn(draft: Draft): { name: string | undefined; text: string }[] {
+  return textsIn(draft.data).flatMap(({ path, value }) => {
     const name = path.at(-2) === 'env' ? path.at(-1) : undefined;
     const strings: string[] = [];
     maskedValue(value, (text) => (strings.push(text), text));
     return strings.map((text) => ({ name, text }));
   });
-  // An env file also has settings, which are public if the scenario has them too.
-  const known = secretVariables.all().filter((secret) => {
-    const source = secretVariables.sources.get(secret);
-    return source === undefined || source.part !== '' || isSecretName(source.name);
-  });
+}
+
+/** A test may pass on a secret of its environment under any name, or as part of a text. */
+export function learnPassedOn(scenario: string): void {
+  for (const [name, value = ''] of Object.entries(process.env)) {
+    const isPath = isAbsolute(value);
+    if (isPath || !scenario.includes(value.slice(0, 4)) || !isSecretName(name)) continue;
+    const hasIt = ({ text }: { text: string }): boolean =>
+      value.length < 8 ? text === value : text.includes(value);
+    if (stringsIn(Draft.of(scenario)).some(hasIt))
+      rememberSecretsInTest(secretsAmong([[name, value]]));
+  }
+}
+
+/** The secrets that a scenario states, each with a source of its own. */
+function statedSecrets(draft: Draft): Map<string, SecretSource> {
+  const [texts, known] = [stringsIn(draft), credentials()];
   const sources = new Map<string, SecretSource>();
-  for (const secret of new Set([...known, ...texts.flatMap(({ text }) => passwordsIn(text))])) {
-    const refer = referrerOf([[secret, { name: '_', part: '' }]]);
-    if (secret.includes('${secret:') || texts.every(({ text }) => refer(text) === text)) continue;
+  const all = [...new Set([...known, ...texts.flatMap(({ text }) => passwordsIn(text))])];
+  const whole = texts.map(({ text }) => text).join('\n');
+  // Their numbers follow the scenario, because another command may learn them in another order.
+  const placed = all
+    .filter((secret) => !hasReferences(secret))
+    .map((secret) => {
+      const refer = referrerOf([[secret, { name: '\0', part: '' }]]);
+      return { secret, at: refer(whole).indexOf('${secret:\0') };
+    });
+  for (const { secret, at } of placed.toSorted((a, b) => a.at - b.at)) {
+    if (at < 0) continue;
     const taken = [...sources.values(), ...texts.flatMap(({ text }) => referencesIn(text))];
     const isFree = (one: SecretSource): boolean =>
       /^[a-z_][\w.-]*$/i.test(one.name) && !taken.map(sourceText).includes(sourceText(one));
@@ -88,7 +108,7 @@ const hasReferences = (text = ''): boolean => text.includes('${secret:');
 
 /** The text that a file may hold. The scenario must have been opened in this process. */
 export function withoutSecrets(text: string): string {
-  if (programsIn(text) === null) return text;
+  if (programsIn(text) === null && credentials().length === 0) return text;
   const draft = Draft.of(text);
   const sources = statedSecrets(draft);
   if (sources.size === 0) return text;
@@ -140,7 +160,7 @@ export async function learnSecretsOf(text: string, file: string): Promise<void> 
   const programs = programsIn(text)?.programs;
   if (programs === undefined && !text.includes('compose')) return;
   const { rememberSecretsOf } = await import('../../programs/cluster/index.ts');
-  learnEnvFile(join(dirname(file), '.env'));
+  learnSecretsIn(join(dirname(file), '.env'));
   await commandFilesIn(text, file);
   await rememberSecretsOf(programs ?? {}, dirname(file));
 }

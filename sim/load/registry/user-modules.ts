@@ -27,6 +27,7 @@ import { classEntry, entryOf } from './module-entry.ts';
 import type { RuleModules } from '../../rules/index.ts';
 import { ruleModuleOf, rulesIn } from './rule-exports.ts';
 import { loadRuleModules, withNodeRules } from './rule-modules.ts';
+import { learnPassedOn } from './scenario-secrets.ts';
 import { withStateMachine } from './state-machine/entry.ts';
 import { watchCalls } from './watchdog.ts';
 
@@ -40,6 +41,7 @@ export async function catalogueFor(
   file: string,
   catalogue: Catalogue,
 ): Promise<Catalogue> {
+  learnPassedOn(text);
   const cluster = programsIn(text);
   if (cluster !== null) return withPrograms(cluster, dirname(file), catalogue);
   return withNodeRules(await withOwnCode(text, file, catalogue), Draft.of(text), dirname(file));

@@ -8,7 +8,13 @@ import { basename, dirname } from 'node:path';
 import { codeOf, discard, isSameFile, keep, openOutput } from '../../support/io/index.ts';
 import { withFolderLock, writeBytes, writingProblem, type Output } from '../../support/io/index.ts';
 import { markDisposable, ownFormatOf, peek, sealed } from '../../support/io/index.ts';
-import { tryToWrite, UsageError, type Style } from '../../support/io/index.ts';
+import {
+  credentials,
+  patternOf,
+  tryToWrite,
+  UsageError,
+  type Style,
+} from '../../support/io/index.ts';
 import { hasViolation, runIdOf, withSavedBy } from '../../trace/index.ts';
 import type { SavedBy, TraceEnds } from '../../trace/index.ts';
 import { ownBeside, savedTrace } from './edits.ts';
@@ -85,8 +91,9 @@ export function addToTrace<Result>(
 }
 
 /**
- * Saves code that a trace will name, and returns its path, or null if it cannot be written. No
- * trace reserves the name yet, so a file with other code may be that of a test that runs now.
+ * Saves code that a trace will name, and returns its path, or null if it has a secret or cannot be
+ * written. No trace reserves the name yet, so a file with other code may be that of a test that
+ * runs now.
  * `name` is its path without the ending, if that is not the trace's.
  */
 export function saveImported(
@@ -95,6 +102,7 @@ export function saveImported(
   place: Place,
   name?: string,
 ): string | null {
+  if (credentials().some((secret) => new RegExp(patternOf(secret)).test(code))) return null;
   return inFolderOf(place, () => {
     const stem = stemOf(place);
     const mayReplace = namedFile(place) !== null || isOwn(stem, place);

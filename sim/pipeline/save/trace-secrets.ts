@@ -1,6 +1,6 @@
 /**
- * Takes the secrets out of a trace of programs, as it is written. Names, faults and hashes stay,
- * because a replay follows them.
+ * Takes the secrets out of a trace, as it is written. Names, faults and hashes stay, because a
+ * replay follows them. Only programs read files, so other nodes have only their scenario's secrets.
  */
 import { isMapping } from '../../engine/index.ts';
 import { withoutSecrets } from '../../load/registry/index.ts';
@@ -29,10 +29,10 @@ export function hidingSecrets(sink: Sink): Sink {
       sink(frame(type as FrameType, traceEncoder().encode(value)));
     if (type === FrameType.header) {
       const header = traceDecoder().decode(payload) as TraceHeader;
-      if (header.protocol !== PROGRAMS) return sink(part);
-      names = header.nodes;
       const hidden = headerWithoutSecrets(header);
-      return hidden.scenario.text === header.scenario.text ? sink(part) : write(hidden);
+      const isSame = hidden.scenario.text === header.scenario.text;
+      if (header.protocol === PROGRAMS || !isSame) names = header.nodes;
+      return isSame ? sink(part) : write(hidden);
     }
     if (names === null || !mayHaveSecrets(payload)) return sink(part);
     const value = traceDecoder().decode(payload) as object;

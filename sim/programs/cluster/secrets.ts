@@ -1,15 +1,13 @@
 /** Finds the secrets of programs, however they are named, so that reports mask them. */
 import { dirname, join, resolve } from 'node:path';
 import { isFilePath, type ProgramsConfig } from '../../scenario/index.ts';
-import { isFile, rememberSecrets, secretsAmong } from '../../support/io/index.ts';
+import { isFile, rememberSecrets, secretsAmong, secretsInText } from '../../support/io/index.ts';
+import { isPassword, rememberSettings } from '../../support/io/index.ts';
 import { isSecretName, passwordsIn, rememberSecretsInTest } from '../../support/io/index.ts';
 import { projectOf } from '../linux/index.ts';
-import { secretsInText } from './secrets-in-text.ts';
 
-/** Most of `env` is settings that a story must show, so a secret needs such a name and a length. */
+/** A shorter text may be a setting that a story must show. */
 const SHORTEST = 8;
-/** A setting such as `TLS_KEY` often names the file that has the secret. */
-const PATH = /^(?:\.{1,2}\/|\/(?:app|data|run|tmp|etc|var)\/)/;
 /** No variable can have this name, so no saved failure refers to it. */
 const OF_START = 'start: secret';
 
@@ -57,16 +55,14 @@ export async function rememberSecretsOf(programs: ProgramsConfig, folder: string
     ...variablesOfCommand(run),
     ...secretFlags([...(start?.args ?? []), ...args]),
   ]);
-  const named = given.filter(
-    ([name, value]) => isSecretName(name) && value.length >= SHORTEST && !PATH.test(value),
-  );
+  rememberSettings(given, hosts);
   const ofStart = configs.flatMap(secretsOfStart).map((value) => [OF_START, value] as const);
-  rememberSecretsInTest(secretsAmong([...named, ...ofStart], hosts));
+  rememberSecretsInTest(secretsAmong(ofStart, hosts));
   const texts = configs
     .flatMap(({ run, args }) => [run, ...args])
     .map((text) => [OF_START, text] as const);
   for (const variable of [...given, ...texts]) {
-    const passwords = passwordsIn(variable[1]).filter(({ length }) => length >= SHORTEST);
+    const passwords = passwordsIn(variable[1]).filter(isPassword);
     if (passwords.length > 0) rememberSecretsInTest(secretsAmong([variable], hosts, passwords));
   }
   const files = configs

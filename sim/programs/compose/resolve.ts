@@ -2,6 +2,7 @@
 import { dirname, join, resolve } from 'node:path';
 import { isMapping } from '../../engine/index.ts';
 import { isFolder, passwordsIn, rememberSecrets, secretsAmong } from '../../support/io/index.ts';
+import { rememberSettings } from '../../support/io/index.ts';
 import { isCommand, isFilePath, schemaPathOf, type SetupProgram } from '../../scenario/index.ts';
 import type { ComposeConfig, ProgramConfig, ProgramsConfig } from '../../scenario/index.ts';
 import { readLaunch } from './command/launch.ts';
@@ -102,6 +103,9 @@ export function resolvePrograms(
   const variables = [...found.variables, ...loaded.flatMap((env) => Object.entries(env))];
   rememberSecrets(secretsAmong(variables, Object.keys(programs)));
   rememberSecrets(all.flatMap(({ env }) => Object.values(env).flatMap(passwordsIn)));
+  for (const { env, options } of Object.values(programs)) {
+    rememberSettings(Object.entries({ ...options, ...env }), hosts);
+  }
   if (found.problems.size > 0) throw new ComposeError([...found.problems]);
   const containers = Object.keys(services).filter(
     (name) => programs[name]?.hosts?.includes('localhost') !== true,

@@ -3,7 +3,7 @@
  * they need time, randomness or the network, they look up the current program here.
  */
 import type { Context } from 'node:vm';
-import { learnEnvFile } from '../../support/io/index.ts';
+import { learnSecretsIn } from '../../support/io/index.ts';
 import type { Module, Running, Source } from './inside/running.ts';
 import type { TakeStep } from './bridge.ts';
 
@@ -119,4 +119,4 @@ export function asHost<Result>(work: () => Result): Result {
 }
 
 /** Call it for each file of the host that a program reads. */
-export const noteRead = (path: string): void => asHost(() => learnEnvFile(path));
+export const noteRead = (path: string): void => asHost(() => learnSecretsIn(path));

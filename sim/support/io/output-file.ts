@@ -3,7 +3,7 @@
  * what Schism has written in the same format.
  */
 import { accessSync, closeSync, constants, lstatSync, readFileSync, writeFileSync } from 'node:fs';
-import { openSync, realpathSync, renameSync, rmSync, writeSync } from 'node:fs';
+import { openSync, realpathSync, renameSync, rmSync, statSync, writeSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { ExitCode, UsageError } from './exit.ts';
 import { codeOf, filesOf, isFile, isSameFile, makeFolder, writingProblem } from './files.ts';
@@ -44,7 +44,8 @@ export function openOutput(path: string, format: Format, inputs: readonly string
     if (drafts.has(draft)) {
       throw new UsageError(`cannot write ${path}: two outputs have this path; name another file`);
     }
-    const descriptor = openSync(draft, 'w');
+    // A file that the user has made private stays so.
+    const descriptor = openSync(draft, 'w', statSync(place, { throwIfNoEntry: false })?.mode);
     if (draft !== place) drafts.add(draft);
     return { path, format, descriptor, place, draft };
   } catch (error) {

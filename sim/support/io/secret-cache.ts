@@ -6,7 +6,10 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { personalCache, shortHash } from './native.ts';
 
-const pathOf = (key: unknown): string => join(personalCache(), 'schism/secrets', shortHash(key));
+/** A folder for what may hold a secret. Create it with the mode 700. */
+export const privateCache = (name: string): string => join(personalCache(), 'schism', name);
+
+const pathOf = (key: unknown): string => join(privateCache('secrets'), shortHash(key));
 
 export function cacheSecrets(key: unknown, secrets: ReadonlyMap<string, string>): void {
   try {

@@ -7,13 +7,21 @@ const SECRET_NAME = new RegExp(
   '(?:(?:password|secret)[a-z]*|pass(?:wd|phrase|code)?|.pwd|token|salt|credential|private|dsn|' +
     'auth(?:orization|code)?(?:_header$)?|' +
     '(?<!(?:idempotency|partition|routing|sort|cache)_)key|cookie$|session(?:_?id)?$)s?(?![a-z])' +
-    '(?!.*_(?:file|path|dir|host|port|name|prefix|mode|method|type|header|ttl|timeout)$)',
+    '(?!.*_(?:file|path|dir|host|port|name|prefix|mode|method|type|header|ttl|timeout|' +
+    'source|mechanism)$)',
 );
 /** Masking these would hide nothing, and make a report unreadable. */
 const ORDINARY = `true false null none localhost development production test postgres postgresql
   redis password root admin user`.split(/\s+/);
 /** The group is the password. */
 const IN_URL = /(?<=:\/\/[^\s/:@"'`]{0,200}:)([^\s/"'`]+)@/g;
+/** A field of a query or of a connection string. A path is no secret, and neither is a template. */
+const IN_FIELD = /(?<=[?&;])([\w-]+)=(?![./])([^&;\s"'`#${]{8,})/g;
+const HOST = /(?<=:\/\/|@)[\w.-]+(?![^\s/]*@)/g;
+/** Twelve letters and digits or more that look drawn at random, as in the URL of a webhook. */
+const RANDOM = /(?<![A-Za-z\d])(?=[A-Za-z\d]{12})[A-Za-z\d]*(?:\d[A-Za-z]|[a-z][A-Z]{2})/;
+/** A setting such as `TLS_KEY` often names the file that has the secret. */
+const PATH = /^(?:\.{1,2}\/|\/(?:app|data|run|tmp|etc|var)\/)/;
 const FILE = /(?<=^|[\s"])[\w./-]+\.(?:msgpack|html|yaml|md|log\.txt|regression)(?=[\s":]|$)/;
 const RULE = /(?<![\w/])(?:always|eventually|sometimes)\/[\w-]+/;
 /** The files and rules that a report names must stay usable in commands and scenarios. */
@@ -62,6 +70,7 @@ export function partsOf(value: string): Map<string, string> {
     ['', value],
     ...lines.map((line, i) => [`line${i + 1}`, line] as const),
     ...passwordsIn(value).map((password, i) => [`password${i + 1}`, password] as const),
+    ...tokensIn(value).map((token, i) => [`token${i + 1}`, token] as const),
   ]);
 }
 
@@ -82,7 +91,8 @@ export function secretsAmong(
     const isAmount = /^\d+[a-z]{0,2}$/.test(value) && !/(?:pass\w*|secret|key)$/i.test(name);
     const least = isSecretName(name) && !isAmount ? 4 : 8;
     const lines = value.split('\n').filter((line) => line.length >= least);
-    const own = (only ?? [...lines, ...passwordsIn(value)]).filter((one) => !isPublic(one));
+    const parts = only ?? [...lines, ...passwordsIn(value), ...tokensIn(value)];
+    const own = parts.filter((one) => !isPublic(one));
     rememberVariable(name, value, own);
     return own;
   });
@@ -99,15 +109,34 @@ function rememberVariable(name: string, value: string, secrets: readonly string[
 }
 
 /**
- * The passwords of the URLs in a text, as they are written and as a client sends them. A password
- * that equals the user name is left out, because masking that word everywhere would reveal it.
+ * The passwords of the URLs and connection strings in a text, as they are written and as a client
+ * sends them. A password that equals the user name is left out, because masking that word
+ * everywhere would reveal it.
  */
 export function passwordsIn(text: string): string[] {
   const written = [...text.matchAll(IN_URL)]
     .filter(({ 1: password, index }) => !text.endsWith(`://${password}:`, index))
     .map(([, password = '']) => password);
+  for (const [, name = '', value = ''] of text.matchAll(IN_FIELD)) {
+    // A field `key` mostly names an item.
+    if (name === 'key' ? RANDOM.test(value) : isSecretName(name)) written.push(value);
+  }
   const decoded = written.map((one) => new URLSearchParams(`p=${one}`).get('p') ?? one);
   return [...written, ...decoded].filter((one) => one.length >= 4 && !ORDINARY.includes(one));
+}
+
+/** The words of a secret that a program may send without the rest, such as one key of a list. */
+function tokensIn(value: string): string[] {
+  const words = value.replaceAll(HOST, ' ').replaceAll('\\n', ' ');
+  return (words.match(/[\w+-]{16,}/g) ?? []).filter((word) => RANDOM.test(word));
+}
+
+/** An env file also has settings, which are public if a scenario or a test has them too. */
+export function credentials(): string[] {
+  return secretVariables.all().filter((secret) => {
+    const source = sources.get(secret);
+    return source === undefined || source.part !== '' || isSecretName(source.name);
+  });
 }
 
 export function rememberSecrets(secrets: Iterable<string>): void {
@@ -116,6 +145,23 @@ export function rememberSecrets(secrets: Iterable<string>): void {
 
 export function rememberSecretsInTest(secrets: Iterable<string>): void {
   for (const one of secrets) inTests.add(one);
+}
+
+/** A short password counts too, unless it is a plain word or number that a story may need. */
+export const isPassword = (value: string): boolean =>
+  value.length >= 8 || (/[a-z]/i.test(value) && /[^a-z]/.test(value));
+
+/** A story must show most variables and options of a program, so a secret needs such a name. */
+export function rememberSettings(
+  settings: readonly (readonly [name: string, value: unknown])[],
+  programs: readonly string[],
+): void {
+  const secrets = settings.flatMap(([name, value]) => {
+    if (typeof value !== 'string' || !isSecretName(name) || PATH.test(value)) return [];
+    const isSecret = /pass|pwd|secret/i.test(name) ? isPassword(value) : value.length >= 8;
+    return isSecret ? [[name, value] as const] : [];
+  });
+  rememberSecretsInTest(secretsAmong(secrets, programs));
 }
 
 export function rememberSecretFile(path: string): void {
@@ -152,12 +198,30 @@ function restInKey(secret: string): string {
   return /\p{L}/u.test(rest) ? rest : '';
 }
 
+/** The digits of Base64 that depend on the secret alone, for each place in a group of three. */
+function inBase64(secret: string): string[] {
+  if (secret.length < 8) return [];
+  return [0, 1, 2].map((before) => {
+    const bytes = Buffer.from(' '.repeat(before) + secret);
+    const [from, to] = [Math.ceil((before * 4) / 3), Math.floor((bytes.length * 4) / 3)];
+    return bytes.toString('base64').slice(from, to);
+  });
+}
+
+/** Each line of a log asks for this mask. Secrets are only ever added. */
+let usual = { count: -1, mask: (text: string): string => text };
+
 /** Returns a function that masks these secrets; by default those of all projects that were read. */
-export function secretMask(
-  secrets: Iterable<string> = [...known, ...inTests],
-): (text: string) => string {
-  const all = [...secrets].flatMap((one) =>
-    [...Object.values(formsOf(one)), restInKey(one)].filter(Boolean),
+export function secretMask(secrets?: Iterable<string>): (text: string) => string {
+  if (secrets !== undefined) return maskOf([...secrets]);
+  const count = known.size + inTests.size;
+  if (count !== usual.count) usual = { count, mask: maskOf(secretVariables.all()) };
+  return usual.mask;
+}
+
+function maskOf(secrets: readonly string[]): (text: string) => string {
+  const all = secrets.flatMap((one) =>
+    [...Object.values(formsOf(one)), ...inBase64(one), restInKey(one)].filter(Boolean),
   );
   const forms = [...new Set(all)].toSorted((a, b) => b.length - a.length);
   const anySecret = new RegExp(forms.map(patternOf).join('|'), 'g');
@@ -198,7 +262,9 @@ export function secretMask(
   const maskBytes = (text: string) => maskEncoded(maskEncoded(text, HEX, 'hex'), BASIC, 'base64');
   return (text) => {
     const parts = forms.length === 0 ? [] : maskBytes(text).split(NAME);
-    const masked = parts.map((part, index) => (index % 2 === 0 ? maskKnown(part) : part)).join('');
+    const masked = parts
+      .map((part, index) => (index % 2 === 0 || RANDOM.test(part) ? maskKnown(part) : part))
+      .join('');
     return text.includes('://') ? (masked || text).replaceAll(IN_URL, `${MASK}@`) : masked || text;
   };
 }

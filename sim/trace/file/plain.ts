@@ -5,9 +5,12 @@ import { identityOf, labelOf, type Trace } from '../format.ts';
 const MAP_OF_FOUR = 0x84;
 
 /** The parts of the value, one for each event. It has what the export as JSON lines has. */
-export function* messagePackParts({ header, start, events, footer }: Trace): Generator<Uint8Array> {
+export function* messagePackParts(
+  { header, start, events, footer }: Trace,
+  shown = (value: unknown): unknown => value,
+): Generator<Uint8Array> {
   const encoder = new Encoder({ ignoreUndefined: true, maxDepth: Infinity });
-  const encode = (value: unknown) => encoder.encode(readable(value));
+  const encode = (value: unknown) => encoder.encode(readable(shown(value)));
   yield Uint8Array.of(MAP_OF_FOUR);
   yield* ['header', header, 'start', start, 'events'].map(encode);
   yield listHead(events.length);

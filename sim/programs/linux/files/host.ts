@@ -1,6 +1,6 @@
 /** The host's files, which nodes may read. They are assumed not to change while a test runs. */
 import { closeSync, lstatSync, openSync, readdirSync, readlinkSync, readSync } from 'node:fs';
-import { learnEnvFile } from '../../../support/io/index.ts';
+import { learnSecretsIn } from '../../../support/io/index.ts';
 import { E } from '../abi.ts';
 import type { Bytes } from '../elf.ts';
 import { fail } from '../errors.ts';
@@ -79,7 +79,7 @@ export function hostBytes(path: string): Bytes {
       if (derived !== undefined) return derived.subarray(offset, offset + length);
       const bytes = Buffer.allocUnsafe(Math.max(Math.min(length, size - offset), 0));
       if (bytes.length === 0) return bytes;
-      if (offset === 0) learnEnvFile(path);
+      if (offset === 0) learnSecretsIn(path);
       let descriptor: number;
       try {
         descriptor = openSync(encodeText(path), 'r');

@@ -7,7 +7,7 @@ import { mkdirSync, readdirSync, readFileSync, readlinkSync, renameSync } from '
 import { rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { expectBlocking } from '../../../support/io/index.ts';
+import { expectBlocking, learnSecretsIn } from '../../../support/io/index.ts';
 import { version } from 'esbuild';
 
 interface Entry<Value> {
@@ -73,7 +73,10 @@ export async function cached<Value>(
 const keyFor = (name: string) => hash(`${version} ${name}`);
 
 export function recall(name: string, folder: string = ownFolder): unknown {
-  return attempt(() => read(folder, keyFor(name)))?.value;
+  const entry = attempt(() => read(folder, keyFor(name)));
+  // The value may hold the secrets of its files, which no program now reads.
+  for (const [path] of entry?.files ?? []) learnSecretsIn(path);
+  return entry?.value;
 }
 
 /** `readAt`: the time before which a file was not read. */
@@ -83,6 +86,7 @@ export function store(
   readAt: (path: string) => number,
   folder: string = ownFolder,
 ): void {
+  for (const path of files) learnSecretsIn(path);
   const key = keyFor(name);
   const entry = { value, files: files.map((path) => [path, stamp(path)] as const) };
   // A file that changed meanwhile may have been read before or after the change.
@@ -102,7 +106,7 @@ function write(folder: string, key: string, entry: Entry<unknown>): void {
   const unfinished = join(folder, `${key}.${process.pid}`);
   const json = JSON.stringify(entry);
   attempt(() => {
-    mkdirSync(folder, { recursive: true });
+    mkdirSync(folder, { recursive: true, ...(folder !== ownFolder && { mode: 0o700 }) });
     writeFileSync(unfinished, `${hash(key + json)}\n${json}`);
     renameSync(unfinished, join(folder, key));
     removeOld(folder, key);

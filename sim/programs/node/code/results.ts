@@ -5,7 +5,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { expectBlocking } from '../../../support/io/index.ts';
+import { expectBlocking, privateCache, secretVariables } from '../../../support/io/index.ts';
 import type { CachedResult } from '../../../scenario/index.ts';
 import type { Executable } from '../../machine/index.ts';
 import { runtime } from '../runtime.ts';
@@ -45,11 +45,15 @@ export function resultCache(settings: unknown, programs: readonly Executable[]):
         for (const path of one.files())
           readAt.set(path, Math.min(one.readAt, readAt.get(path) ?? Infinity));
       }
-      store(name, { value, files: [...readAt.keys()] }, (path) => readAt.get(path) ?? 0);
+      // A setup may have stored a secret, and `node_modules` goes into images and shared caches.
+      const folder = secretVariables.all().length > 0 ? privateCache('results') : undefined;
+      store(name, { value, files: [...readAt.keys()] }, (path) => readAt.get(path) ?? 0, folder);
     };
     return {
       recall() {
-        const known = isUsable ? (recall(name) as Value | undefined) : undefined;
+        const known = isUsable
+          ? ((recall(name) ?? recall(name, privateCache('results'))) as Value | undefined)
+          : undefined;
         // These programs were slow to start, so their runs will be too.
         if (known !== undefined) expectBlocking();
         return known;

@@ -1,4 +1,4 @@
-/** Finds secrets in the files and commands of a server's `start`, whatever their format. */
+/** Finds secrets in files of settings and in commands, whatever their format. */
 
 const NAME = /(?:pass(?:word|wd|phrase)?|_pwd|secret|token|[\w.-]key|credentials?|masterauth)/
   .source;
