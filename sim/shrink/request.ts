@@ -2,7 +2,7 @@
 import { playCheck, seemsStalled } from '../progress/index.ts';
 import type { FaultAction, World } from '../engine/index.ts';
 import { permits, type Fault } from '../faults/index.ts';
-import { nodeKindOf, searchedModelOf } from '../scenario/index.ts';
+import { nodeKindOf, PROGRAMS, searchedModelOf } from '../scenario/index.ts';
 import {
   variantOf,
   type MakeWorld,
@@ -26,9 +26,10 @@ export function shrinkRequestOf(failure: Failure): ShrinkRequest {
   const isAsynchronous = model === null && !isPunctual;
   const mayDuplicate =
     isAsynchronous || model?.duplicate !== undefined || world.network.duplicatePpm > 0;
+  // Programs name their nodes, and so do the actions that end the faults.
+  const keepsNodes = subject.scenario.protocol === PROGRAMS || check !== undefined;
   const isPossible = ({ nodes, weather }: Variant) =>
-    // The actions that end the faults name nodes, so no node can be removed.
-    (check === undefined || nodes === world.nodes) && (weather !== 'doubled' || mayDuplicate);
+    (!keepsNodes || nodes === world.nodes) && (weather !== 'doubled' || mayDuplicate);
   const makeWorld: MakeWorld = (variant, observer) =>
     isPossible(variant)
       ? variantWorld(subject, variant, seed, violation, observer, isPunctual)
