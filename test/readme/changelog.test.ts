@@ -1,18 +1,22 @@
-/** Since 0.13.0, a release in the changelog is short, and begins with what an upgrade needs. */
+/** The changelog is for an upgrade: one short release, and one table for all that came before. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
 const MOST_WORDS = 1000;
 
-const [recent = ''] = readFileSync('CHANGELOG.md', 'utf8').split('\n## 0.12.0\n');
-const releases = recent
-  .split(/^## /m)
-  .slice(1)
-  .map((text) => ({ name: text.split('\n')[0], text }));
+const sections = readFileSync('CHANGELOG.md', 'utf8').split(/^## /m).slice(1);
+const [release = '', ...others] = sections;
 
-test.each(releases)('$name is short, and says what is new last', ({ text }) => {
-  const headings = [...text.matchAll(/^### (.*)/gm)].map(([, heading]) => heading);
+test('the release is short, and says what is new last', () => {
+  expect(release).toMatch(/^\d+\.\d+\.\d+\n/);
+  const headings = [...release.matchAll(/^### (.*)/gm)].map(([, heading]) => heading);
   expect(headings.join(', ')).toMatch(/^Results to repeat, (?:Action needed, )?New$/);
-  const words = text.split(/\s+/).filter((word) => /\w/.test(word));
+  const words = release.split(/\s+/).filter((word) => /\w/.test(word));
   expect(words.length).toBeLessThanOrEqual(MOST_WORDS);
+});
+
+test('older releases share one section', () => {
+  const headings = others.map((text) => text.slice(0, text.indexOf('\n')));
+  expect(headings).toContain('From an older release');
+  expect(headings.filter((heading) => /^\d/.test(heading))).toEqual([]);
 });
