@@ -1,4 +1,4 @@
-/** CONTRIBUTING.md, followed in a copy of the repository; and what comes of a new folder. */
+/** CONTRIBUTING.md and the recipes that it lists, followed in a copy of the repository. */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,7 +12,13 @@ import { checkout, copySources, initGit, Project } from './install/project.ts';
 if (chromiumPath === null) console.log(missing);
 
 const copy = new Project();
-const sections = checkout.read('CONTRIBUTING.md').split('\n## ');
+const PAGES = [
+  'CONTRIBUTING.md',
+  'protocols/extending.md',
+  'sim/faults/extending.md',
+  'sim/reasons/extending.md',
+];
+const sections = PAGES.flatMap((page) => checkout.read(page).split(/^##? /m));
 
 /** Copies the checkout's packages in place of an install, which CI makes in a fresh clone. */
 async function run(line: string): Promise<string> {
