@@ -1,4 +1,5 @@
 /** Makes a run from its strategy and its seed, for a search, a property and a campaign alike. */
+import type { World } from '../engine/index.ts';
 import { withMemberChecks } from './class-runs.ts';
 import { hasSeries, phases } from './phases/index.ts';
 import { withReadProbe } from './read-probe/index.ts';
@@ -17,6 +18,16 @@ const PROBED = [phases, stalls, takeover, randomWalk];
 /** One run of a class in this many gets the commands of a check, which cost most of a run. */
 const CHECKED_ONE_IN = 3;
 
+/** The scenario's own schedule has failed in a world, so no strategy can continue that. */
+class FailedInSchedule extends Error {
+  readonly played: Played;
+
+  constructor(world: World, worldSeed: string) {
+    super('the schedule has ended the run');
+    this.played = { events: 0, violation: world.violation, world, worldSeed };
+  }
+}
+
 /** It keeps only what saves time, so no run depends on an earlier one. */
 export class Runner {
   readonly context: SearchContext;
@@ -25,11 +36,23 @@ export class Runner {
   private readonly long = new Set<SearchStrategy>();
 
   constructor({ makeWorld, scope }: { makeWorld: MakeWorld; scope: Scope }, seed = SHARED_SEED) {
-    this.context = new SearchContext(makeWorld, scope, seed);
+    const makeRunning: MakeWorld = (worldSeed, strategy, timeline) => {
+      const world = makeWorld(worldSeed, strategy, timeline);
+      // A timeline may be the cause, so its strategy reports the run.
+      if (world.violation === null || timeline !== undefined) return world;
+      throw new FailedInSchedule(world, worldSeed);
+    };
+    this.context = new SearchContext(makeRunning, scope, seed);
   }
 
   run(strategy: SearchStrategy, runSeed: number, watch?: Watch): Played {
-    const play = (): Played => this.runsOf(strategy).run(runSeed, watch);
+    const play = (): Played => {
+      try {
+        return this.runsOf(strategy).run(runSeed, watch);
+      } catch (error) {
+        return failedInSchedule(error);
+      }
+    };
     // A run that is given up would show its first events twice.
     if (watch !== undefined || this.long.has(strategy)) return play();
     return this.context.supervised(play, () => {
@@ -41,8 +64,12 @@ export class Runner {
 
   /** Like `run`, but a timed run yields regularly, so that the caller can abandon it. */
   *inSlices(strategy: SearchStrategy, runSeed: number): Generator<void, Played, void> {
-    const runs = this.runsOf(strategy);
-    return runs.inSlices ? yield* runs.inSlices(runSeed) : this.run(strategy, runSeed);
+    try {
+      const runs = this.runsOf(strategy);
+      return runs.inSlices ? yield* runs.inSlices(runSeed) : this.run(strategy, runSeed);
+    } catch (error) {
+      return failedInSchedule(error);
+    }
   }
 
   private runsOf(strategy: SearchStrategy): Runs {
@@ -50,6 +77,11 @@ export class Runner {
     this.prepared.set(strategy, runs);
     return runs;
   }
+}
+
+function failedInSchedule(error: unknown): Played {
+  if (error instanceof FailedInSchedule) return error.played;
+  throw error;
 }
 
 function prepare(strategy: SearchStrategy, context: SearchContext): Runs {
