@@ -7,14 +7,6 @@ import { StepNotes, type RunTimeline } from '../search/index.ts';
 import { withFaultsGoingOn, type Step } from '../trace/index.ts';
 import type { Subject } from '../load/run/index.ts';
 
-/** The events of a run, with a readable label for each. */
-export interface RecordedRun {
-  readonly timeline?: RunTimeline;
-  readonly steps: readonly Step[];
-  readonly labels: readonly string[];
-  readonly atEnd: boolean;
-}
-
 /** Records the identity and the label of each event of a world. */
 export class Notes extends StepNotes {
   /** Such as `n2<-n1 AppendEntries term=3 prev=4 +2`. */

@@ -1,5 +1,5 @@
 /** A run as one value, and the function that plays it. */
-export { begin, Notes, type RecordedRun } from './begin.ts';
+export { begin, Notes } from './begin.ts';
 export { endOfFaults, endsAtHarm, HARM_US } from './candidate.ts';
 export {
   aboutOf,

@@ -26,7 +26,7 @@ import { adoptWarnings } from './bare-quorum.ts';
 import { availableNodes } from './core.ts';
 import { askFurther, askMembers, awaitIdleMembers, playPhase, watchWith } from './demands.ts';
 import { endFaults, loseAsPlanned } from './end-faults.ts';
-import { asksFurther, defaultLiveness, type LivenessOptions, type Plan } from './plan.ts';
+import { asksFurther, type Plan } from './plan.ts';
 
 /** Sees a world before its next event. */
 type Watch = (world: World) => void;
@@ -37,7 +37,6 @@ interface Played {
   readonly violation: Violation | null;
   readonly world: World;
   readonly worldSeed: string;
-  readonly faultFreeFrom?: number;
 }
 
 export interface Check {
@@ -57,21 +56,6 @@ export function checkProgress(played: Played, check: Check, watch?: Watch): Play
   return hasMore && mayGoOn ? withCommands(recovered, check, watch) : recovered;
 }
 
-/**
- * Ends all faults, leaves only the quorum `core` up, and lets time pass. The leader then gets
- * several requests, and a new position must be decided after one of them. The world's own liveness
- * monitors are checked first; bare-quorum.ts spares those that may need the other nodes.
- * The world must use timed order, and is modified.
- */
-export function demandProgress(
-  world: World,
-  core: readonly number[],
-  options: LivenessOptions = defaultLiveness,
-): Violation | null {
-  playPhase(world, { ...options, core, hasPhase: true });
-  return world.violation ?? world.finish();
-}
-
 /** The run after the phase, and whether no limit has cut that short. */
 function withPhase(played: Played, plan: Plan, watch?: Watch): [Played, boolean] {
   const { world: ended, worldSeed } = played;
@@ -82,13 +66,12 @@ function withPhase(played: Played, plan: Plan, watch?: Watch): [Played, boolean]
   const eventsIn = (one: World): number => one.counters.events - ended.counters.events;
   watch?.(world);
   loseAsPlanned(world, taken);
-  const faultFreeFrom = played.events + eventsIn(world);
   const isInTime = world.violation === null && playPhase(world, taken);
   const violation = world.violation ?? world.finish();
   if (twin) adoptWarnings(world, twin.world);
   if (twin && taken === plan) adoptOutcomes(world, twin.world);
   const events = played.events + eventsIn(world) + (twin ? eventsIn(twin.world) : 0);
-  return [{ events, violation, world, worldSeed, faultFreeFrom }, isInTime];
+  return [{ events, violation, world, worldSeed }, isInTime];
 }
 
 /**
@@ -120,7 +103,7 @@ interface Asked {
 }
 
 function withCommands(played: Played, check: Check, watch?: Watch): Played {
-  const { world, worldSeed, faultFreeFrom } = played;
+  const { world, worldSeed } = played;
   const { plan, scope } = check;
   const ask = (): Asked => askOnCopy(world, check);
   const mayFail = tolerates(scope, 'extra-requests') || plan.asksMembers === true;
@@ -134,8 +117,7 @@ function withCommands(played: Played, check: Check, watch?: Watch): Played {
   }
   // Only now is it known that the commands belong to the run's story.
   if (watch !== undefined) askOnCopy(world, check, watch);
-  const faultFree = plan.hasPhase && faultFreeFrom !== undefined && { faultFreeFrom };
-  return { events, violation, world: asked.world, worldSeed, ...faultFree };
+  return { events, violation, world: asked.world, worldSeed };
 }
 
 function askOnCopy(ended: World, { plan, scope }: Check, watch?: Watch): Asked {

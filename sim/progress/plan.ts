@@ -59,8 +59,8 @@ type Lost = 'all' | 'half' | 'the dead';
 /** What the caller decides about a check. */
 export interface Wish extends Partial<Pick<Plan, 'boundUs' | 'requests' | 'asksMembers'>> {
   readonly hasPhase: boolean;
-  /** A node that should stay dead. */
-  readonly victim?: number | undefined;
+  /** A node that should stay dead. With `nobody`, all nodes run, and none crashes. */
+  readonly victim?: number | 'nobody' | undefined;
 }
 
 const LOSSES: readonly (Lost | null)[] = ['all', 'all', 'all', 'half', 'the dead', null, null];
@@ -95,7 +95,7 @@ export function drawPlan(world: World, scope: ProgressScope, rng: Rng, wish: Wis
   const oneIn = (count: number): boolean => rng.below(count) === 0;
   const hasQuorums = hasPhase ? decidesByQuorum(world) : promisesQuorum(world);
   const all = availableNodes(world);
-  const quorum = hasQuorums ? drawSurvivors(world, scope, rng, victim) : all;
+  const quorum = hasQuorums && victim !== 'nobody' ? drawSurvivors(world, scope, rng, victim) : all;
   const isQuorumAsked = !hasPhase || asksForQuorum(world, checksProgress);
   const keepsAll = !isQuorumAsked || (victim === undefined && oneIn(allNodesOneIn(world, wish)));
   const core = keepsAll ? all : quorum;
@@ -119,7 +119,7 @@ export function drawPlan(world: World, scope: ProgressScope, rng: Rng, wish: Wis
     requests,
     boundUs: isShort ? boundUs / SHORT_CHECKS : boundUs,
     ...(isUneven && { fastNode: core[rng.below(core.length)] as number }),
-    ...drawLosses(world, scope, rng),
+    ...drawLosses(world, scope, rng, wish),
     twinCore: hasTwin && unstatedIn(world.config).length > 0 ? quorum : undefined,
     keepsClocks: !hasPhase || (tolerates(scope, 'any-quorum') && oneIn(2)),
     jump: hasPhase ? drawJump(world, scope, rng, core) : undefined,
@@ -149,11 +149,12 @@ function drawLosses(
   world: World,
   scope: ProgressScope,
   rng: Rng,
+  { victim }: Wish,
 ): Pick<Plan, 'losses' | 'interrupted'> {
   if (scope.faults !== undefined || scope.drops === 0) return {};
   const seed = rng.bits();
   // Where links lose little or nothing, only the crash of a sender can cut its broadcast short.
-  const mayInterrupt = scope.hasFewLosses === true && scope.crashes > 0;
+  const mayInterrupt = scope.hasFewLosses === true && scope.crashes > 0 && victim !== 'nobody';
   if (mayInterrupt && leftOf(world, 'crashes') > 0 && rng.below(2) === 0) {
     return { interrupted: latestSender(world), losses: { of: 'half', seed } };
   }

@@ -69,8 +69,6 @@ export interface Found {
   readonly steps: readonly Step[];
   /** The violation was detected only by an end-of-run check. */
   readonly atEnd: boolean;
-  /** The step at which all faults end and the run continues in timed order, if there is one. */
-  readonly faultFreeFrom?: number;
   /** Set if the world seed and this timeline are enough to reproduce the run. */
   readonly timeline?: RunTimeline;
 }
@@ -290,10 +288,9 @@ export function recordRun(
   const again = runner.run(strategy, runSeed, (fresh) => notes.watch(fresh)).violation;
   if (again?.message !== violation.message) refuseMemory(played.world, [violation, again]);
   assert(again?.message === violation.message, 'a run fails the same when it is recorded');
-  const { worldSeed, faultFreeFrom, timeline } = played;
+  const { worldSeed, timeline } = played;
   const found = { run, strategy: strategy.name, worldSeed, violation, steps: notes.steps };
-  const faultFree = faultFreeFrom === undefined ? {} : { faultFreeFrom };
-  return { ...found, atEnd: notes.isOver, ...faultFree, ...(timeline && { timeline }) };
+  return { ...found, atEnd: notes.isOver, ...(timeline && { timeline }) };
 }
 
 /** An event of the engine costs about as much as this many steps of a light world. */

@@ -1,9 +1,9 @@
 /** The interface of search strategies, and the context that their runs share. */
+import { LastingFaults, type Wish } from '../progress/index.ts';
 import { Choices, finish, mix, mixString, run as runWorld, timed } from '../engine/index.ts';
 import { NotSimulatedError, UnderSearch } from '../engine/index.ts';
 import type { Director, RunResult, Strategy, Violation, World } from '../engine/index.ts';
 import { combine, decidersOf, hasRandomLiars } from '../faults/index.ts';
-import { LastingFaults } from '../progress/index.ts';
 import type { TimedFault } from '../faults/index.ts';
 import { ScopedBounds } from './bounds.ts';
 import { Rng } from './rng.ts';
@@ -37,12 +37,10 @@ export interface Played {
   readonly world: World;
   /** The seed that was passed to `makeWorld`. */
   readonly worldSeed: string;
-  /** The number of events after which all faults ended and the run continued in timed order. */
-  readonly faultFreeFrom?: number;
   /** Set if the world seed and this timeline are enough to reproduce the run. */
   readonly timeline?: RunTimeline;
   /** A node that a later check of progress should leave dead. */
-  readonly victim?: number | undefined;
+  readonly victim?: Wish['victim'];
   /** The steps in light worlds that have planned this run. */
   readonly lightSteps?: number;
 }

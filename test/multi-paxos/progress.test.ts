@@ -1,7 +1,7 @@
 /** When liveness applies, and that progress is then made in time. */
 import { expect, test } from 'vitest';
 import { Rng } from '../../sim/search/index.ts';
-import { demandProgress } from '../../sim/progress/check.ts';
+import { demandProgress } from '../progress/demand.ts';
 import { drawCore } from '../../sim/progress/core.ts';
 import { runText } from '../helpers/scenario-run.ts';
 import { slow } from '../helpers/slow.ts';

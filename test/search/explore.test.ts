@@ -16,7 +16,7 @@ import {
   type Found,
   type Search,
 } from '../../sim/search/index.ts';
-import { demandProgress } from '../../sim/progress/check.ts';
+import { demandProgress } from '../progress/demand.ts';
 import { followSteps } from '../../sim/trace/index.ts';
 import { amount } from '../helpers/amount.ts';
 import { raftSearch, type RaftSearch } from '../helpers/raft-search.ts';

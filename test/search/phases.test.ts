@@ -5,7 +5,7 @@ import { historyOf } from '../../sim/history/index.ts';
 import { searchOf } from '../../sim/pipeline/index.ts';
 import type { MutantEntry } from '../../sim/scenario/index.ts';
 import { explore, faultless, only, SearchContext, StepNotes } from '../../sim/search/index.ts';
-import { demandProgress } from '../../sim/progress/check.ts';
+import { demandProgress } from '../progress/demand.ts';
 import { worldOf, type Found } from '../../sim/search/index.ts';
 import { phases } from '../../sim/search/phases/index.ts';
 import { stalls } from '../../sim/search/strategies/stalls.ts';

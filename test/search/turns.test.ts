@@ -98,9 +98,11 @@ describe('turns', () => {
     const runs = turns.begin(contextOf(raftSearch({ scope: { ...faultless, crashes } })));
     const counts = Array.from({ length: 30 }, (_, number) => {
       const notes = new StepNotes();
-      const { faultFreeFrom } = runs.run(number, (world) => notes.watch(world));
-      return notes.steps.slice(0, faultFreeFrom).filter(({ fault }) => fault?.kind === 'crash')
-        .length;
+      runs.run(number, (world) => notes.watch(world));
+      const check = notes.steps.findIndex(({ endsFaults }) => endsFaults);
+      return notes.steps
+        .slice(0, check < 0 ? undefined : check)
+        .filter(({ fault }) => fault?.kind === 'crash').length;
     });
     expect(Math.max(...counts)).toBe(crashes);
   });

@@ -3,13 +3,7 @@ import * as fc from 'fast-check';
 import { expireLeases, type Violation, type World, unlessKnown } from '../../engine/index.ts';
 import type { ClientHistory } from '../../history/index.ts';
 import { describe, recordFailure, replayRecorded } from '../../pipeline/index.ts';
-import {
-  Notes,
-  variantWorld,
-  type Failure,
-  type RecordedRun,
-  type Recording,
-} from '../../play/index.ts';
+import { Notes, variantWorld, type Failure, type Recording } from '../../play/index.ts';
 import type { Origin, SavedFailure } from '../../pipeline/index.ts';
 import type { ShrunkFailure } from '../../shrink/index.ts';
 import type { Subject } from '../../load/run/index.ts';
@@ -18,12 +12,15 @@ import { findOldest, followSteps, wantedOf, type Step } from '../../trace/index.
 import { blamedIn, historyIn, holdsIn, runContextOf, createRunContext } from './holds.ts';
 import { withStoryOf } from './story.ts';
 
+/** The events of a run, with a readable label for each. */
+type Labelled = Pick<Failure, 'steps' | 'atEnd' | 'timeline'> & Pick<Notes, 'labels'>;
+
 /** The outcome of a run. Its events are recorded only on demand. */
 export interface Ended {
   readonly world: World;
   readonly violation: Violation | null;
   /** Executes the run again to record its events. */
-  tell(): RecordedRun;
+  tell(): Labelled;
   /** Set when the run is the result of a shrink. */
   readonly minimized?: ShrunkFailure;
 }
@@ -39,7 +36,7 @@ export class Schedule {
   private readonly given: readonly Step[] | null;
   private chosen: Variant | null;
   private known: Ended | null;
-  private recorded: RecordedRun | null = null;
+  private recorded: Labelled | null = null;
 
   /** Takes either a known `outcome`, or the `steps` to replay. */
   constructor(
@@ -138,7 +135,7 @@ export class Schedule {
     return this.known;
   }
 
-  private record(): RecordedRun {
+  private record(): Labelled {
     this.recorded ??= this.outcome.tell();
     return this.recorded;
   }

@@ -11,14 +11,14 @@ import {
   type Player,
   type SeededRun,
 } from '../../pipeline/index.ts';
-import { begin, Notes, type RecordedRun, type Recording } from '../../play/index.ts';
+import { begin, Notes, type Recording } from '../../play/index.ts';
 import { shrinkWarningNow } from '../../shrink/index.ts';
 import { Runner, SHARED_SEED, strategyOf } from '../../search/index.ts';
 import type { Portfolio, Scope, Search, SearchStrategy } from '../../search/index.ts';
 import { UsageError } from '../../support/io/index.ts';
 import { Evidence } from './evidence.ts';
 import { belongingTo, runContextOf } from './holds.ts';
-import { Schedule } from './schedule.ts';
+import { Schedule, type Ended } from './schedule.ts';
 
 interface SearchChoice {
   readonly strategy?: string;
@@ -82,7 +82,7 @@ export class SeededRuns {
   ): Schedule {
     const runner = this.runnerOf(untuned);
     const played = runner.run(strategy, runSeed);
-    const { violation, world, worldSeed, faultFreeFrom, timeline } = played;
+    const { violation, world, worldSeed, timeline } = played;
     assertListed(violation, world.config, this.search.scope.checksProgress);
     const record = (changed: Subject): Recording | null => {
       const failure = this.play(changed, strategy, runSeed, new Evidence(evidence.source)).caught();
@@ -91,7 +91,7 @@ export class SeededRuns {
     evidence.addRun({ subject: untuned, seed: String(runSeed), record }, world);
     evidence.tally.searched = (evidence.tally.searched ?? 0) + 1;
     const subject = tuned(untuned, worldSeed);
-    const tell = (): RecordedRun => {
+    const tell: Ended['tell'] = () => {
       const before = begin(subject, worldSeed, timed, timeline);
       const notes = new Notes();
       runner.run(strategy, runSeed, (fresh) => notes.watch(fresh));
@@ -99,7 +99,6 @@ export class SeededRuns {
         steps: [...before.steps, ...notes.steps],
         labels: [...before.labels, ...notes.labels],
         atEnd: notes.isOver,
-        ...(faultFreeFrom !== undefined && { faultFreeFrom: before.steps.length + faultFreeFrom }),
         ...(timeline && { timeline }),
       };
     };

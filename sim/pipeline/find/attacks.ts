@@ -41,9 +41,7 @@ function attackAfter(worldSeed: string, steps: readonly Step[]): SearchStrategy 
         if (violation !== null) return { events, violation, world, worldSeed };
         const onward = new SearchContext(() => world.fork(), context.scope, worldSeed);
         const played = attack.begin(onward).run(number, watch);
-        const { faultFreeFrom } = played;
-        const faultFree = faultFreeFrom !== undefined && { faultFreeFrom: events + faultFreeFrom };
-        return { ...played, ...faultFree, events: events + played.events, worldSeed };
+        return { ...played, events: events + played.events, worldSeed };
       },
     }),
   };

@@ -60,11 +60,10 @@ export const crashes: SearchStrategy = {
         const isBack = i + 1 < count || rng.below(LAST_RESTARTS_ONE_IN) === 0;
         if (isBack) perform(world, { kind: 'restart', nodes: world.nodeIds.slice(node, node + 1) });
       }
-      const faultFreeFrom = world.counters.events;
       endWithoutFaults(world, context.scope);
       if (world.violation === null) world.finish();
       const { violation, counters } = world;
-      return { events: counters.events, violation, world, worldSeed, faultFreeFrom };
+      return { events: counters.events, violation, world, worldSeed };
     },
   }),
 };

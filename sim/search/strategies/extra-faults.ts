@@ -108,11 +108,7 @@ class Run {
       else this.inject(kind);
     }
     this.passUntil(() => world.nextTime() > this.endUs, Infinity);
-    const faultFreeFrom = world.counters.events;
-    const ended = (): Played => ({
-      ...finishRun(context, number, world, world.counters.events),
-      faultFreeFrom,
-    });
+    const ended = (): Played => finishRun(context, number, world, world.counters.events);
     const mayCheck = world.violation === null && !mayHaveBackedOff(context, world);
     const mayCut = mayCheck && kinds.includes('lasting-cut') && world.faultsPending === 1;
     if (mayCut && checkBehindCut(world, scope, this.rng)) return ended();

@@ -2,6 +2,9 @@
  * A run in the shape of most real stalls. One node is away while the others work. One of those then
  * dies by degrees: some types of its messages are lost on some links. The check that follows leaves
  * it dead, so the node that was away must replace it. Events happen in the order of their times.
+ *
+ * Some runs end right after an administrative command is committed, and their check crashes nobody.
+ * A later election or crash would repair a cluster that such a command has left dead.
  */
 import { EventKind, leftOf, streamOf, takeSteps } from '../../engine/index.ts';
 import { timed, type AnyMessage, type PendingEvent } from '../../engine/index.ts';
@@ -65,6 +68,10 @@ const LINK_PERCENTS = [50, 100, 100];
 const ABSENCES = ['isolate', 'isolate', 'isolate', 'crash', null] as const;
 /** Progress uses up requests, so a run has this many times those of the scope. */
 const OPERATIONS_FACTOR = 8;
+/** The share of runs that end at an administrative command. */
+const AT_COMMAND_PERCENT = 33;
+/** A leader refuses a command that would change nothing, so a run tries several. */
+const COMMAND_TRIES = 4;
 /** An idle cluster has few events, and its backoff must not grow meanwhile. */
 const LONGEST_GAP_US = 2_000_000;
 
@@ -93,6 +100,7 @@ class Relief extends Dice {
   private readonly hasLeaders: boolean;
   /** Only the clients send requests before the end, so that none overtakes the last ones. */
   private readonly isLeftToClients: boolean;
+  private awaitsCommand = false;
   private requests = 0;
   private decidedAtRequest = 0;
   private crashes = 0;
@@ -112,17 +120,38 @@ class Relief extends Dice {
   }
 
   /** Returns the node that died last. */
-  play(): number {
-    const { horizon } = this.scope;
+  play(): number | 'nobody' {
+    const { horizon, requests } = this.scope;
     if (this.hasLeaders && this.percent(75))
       this.goOn(horizon >> 1, () => this.leader !== undefined);
     if (!this.hasLeaders || this.percent(30)) this.goOn(this.below(horizon >> 1));
     let away = this.drawMember(-1, 10);
     for (let acts = this.oneOf(ACTS); acts > 0; acts--) away = this.playAct(away);
+    if (requests.length > 0 && this.percent(AT_COMMAND_PERCENT)) {
+      this.commitCommand();
+      return 'nobody';
+    }
     // The first steps of the replacement are part of the run, so the check may lose their messages.
     if (this.percent(50) && this.takeAway(away, 'crash')) this.goOn(this.below(horizon >> 2));
     if (this.isLeftToClients || this.percent(15)) this.askFollowers();
     return away;
+  }
+
+  /** Sends administrative commands to the leader, until one is committed. */
+  private commitCommand(): void {
+    const { world, scope } = this;
+    this.awaitsCommand = true;
+    for (let tries = 0; tries < COMMAND_TRIES && leftOf(world, 'requests') > 0; tries++) {
+      this.goOn(scope.horizon >> 1, () => this.leader !== undefined);
+      const { leader } = this;
+      if (leader === undefined || world.violation !== null) return;
+      const before = highestDecided(world);
+      const isCommitted = (): boolean => highestDecided(world) > before;
+      const command = this.oneOf(scope.requests);
+      perform(world, { kind: 'request', node: world.nodeIds[leader], command });
+      this.goOn(scope.horizon >> 2, isCommitted);
+      if (isCommitted()) return;
+    }
   }
 
   /** The check may lose what these nodes forward, and then only they know of the requests. */
@@ -224,7 +253,8 @@ class Relief extends Dice {
     const isIdle = next === null || next.at > world.now + LONGEST_GAP_US;
     const isQuiet = isIdle || next.kind === EventKind.timer || next.kind === EventKind.clientTimer;
     const requestChance = isQuiet ? style.quiet : style.busy;
-    if (!this.isLeftToClients && this.perMille(requestChance) && this.request()) return;
+    const maySend = !this.isLeftToClients && !this.awaitsCommand;
+    if (maySend && this.perMille(requestChance) && this.request()) return;
     const any = this.below(world.nodes.length);
     if (this.mayTimeOut && this.perMille(style.timeouts)) return this.timeOut(any);
     const mayRestart = world.nodes[any]?.status === 'up' && this.perMille(style.restarts);
