@@ -162,7 +162,7 @@ export function engineBench(events = 1_000_000): Record<string, unknown> {
   };
 }
 
-/** The top entries of each workload's profile. README.md has the full profiles. */
+/** The top entries of each workload's profile. */
 const limits = {
   raft: 'flat profile, no function above 6 %: handlers 44 %, invariants 21 %, sending 12 %',
   paxos: 'flat profile: handlers 45 %, invariants 24 %, sending 7 %, garbage 6 %',

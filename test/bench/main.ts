@@ -149,9 +149,9 @@ const benches: Readonly<Record<string, Bench>> = {
     run: async () => (await import('./intervals.ts')).intervalsBench(),
   },
   study: {
-    what: 'the memory of a long study, and with --against the processor time of its figures',
+    what: 'the memory of a long study',
     onRequest: true,
-    run: async () => (await import('./study.ts')).studyBench(values),
+    run: async () => (await import('./study.ts')).studyBench(),
   },
   growth: {
     what: 'exponents of time and memory at ten times the size',

@@ -25,7 +25,7 @@ interface Stated {
   /** This checkout takes the folder of `file` from that commit, whose workload the seed needs. */
   readonly commit?: string;
   readonly changes: Record<string, unknown>;
-  /** The machine on which later versions play the run of 0.5.0. */
+  /** The machine that the failing run needs. */
   readonly machine?: Record<string, boolean>;
 }
 
@@ -83,8 +83,7 @@ function measure(
   if (isPinned) extract(commit, dirname(file), folder);
   const root = isPinned ? folder : checkout;
   const path = file === undefined ? join(folder, 'raft.yaml') : resolve(root, file);
-  const schema = readFileSync(resolve(checkout, 'schema/scenario.schema.json'), 'utf8');
-  const all = machine && schema.includes('spares_servers') ? { ...changes, machine } : changes;
+  const all = machine ? { ...changes, machine } : changes;
   const text = editScenario(file ? readFileSync(path, 'utf8') : 'name: raft', setting(all));
   const counts = join(folder, 'counts');
   const control = join(folder, 'control');

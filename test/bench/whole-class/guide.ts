@@ -28,13 +28,16 @@ export interface Outcome {
 }
 
 const EVERY_MEMBER = 'liveness/every-member-decides';
-export const AFTER_LIES = 'liveness/decides-after-lies';
+const AFTER_LIES = 'liveness/decides-after-lies';
 const SIZES = [3, 5];
 const VOTING = 'consensus/voting';
 
-export async function currentGuide(library: Library, seed: number): Promise<Guide> {
+/** `checkout` is another built checkout, on which the test then runs. */
+export async function guideOf(library: Library, seed: number, checkout?: string): Promise<Guide> {
   return {
-    api: await import('schism/property'),
+    api: await (checkout === undefined
+      ? import('schism/property')
+      : import(pathToFileURL(resolve(checkout, 'dist/sim/api/property.mjs')).href)),
     scenarios: recipeOf(library).map(withOutages),
     options: { strict: true },
     seed,
@@ -42,19 +45,6 @@ export async function currentGuide(library: Library, seed: number): Promise<Guid
   };
 }
 
-/** The guide of 0.10.0, on a built checkout of that version. It had one test for all protocols. */
-export async function olderGuide(library: Library, seed: number, checkout: string): Promise<Guide> {
-  const name = library === 'raft' ? library : `${library}-0.10.0`;
-  return {
-    api: await import(pathToFileURL(resolve(checkout, 'dist/sim/api/property.mjs')).href),
-    scenarios: inSizes(name, [EVERY_MEMBER], library === 'pbft' ? [4] : SIZES),
-    options: { strict: true },
-    seed,
-    numRuns: 200,
-  };
-}
-
-/** Without `total_outages`, so that 0.12.0 can run it too. */
 export function recipeOf(library: Library): Property.SubjectInput[] {
   if (library === 'raft') return inSizes(library, [EVERY_MEMBER]);
   if (library === 'paxos') return inSizes(library, [VOTING, EVERY_MEMBER]);
@@ -71,8 +61,8 @@ function withOutages(scenario: Property.SubjectInput): Property.SubjectInput {
   return hasLies ? scenario : { ...scenario, total_outages: true };
 }
 
-function inSizes(name: string, invariants: string[], sizes = SIZES): Property.SubjectInput[] {
-  return sizes.map((nodes) => ({ protocol: glue(name), cluster_config: { nodes }, invariants }));
+function inSizes(name: string, invariants: string[]): Property.SubjectInput[] {
+  return SIZES.map((nodes) => ({ protocol: glue(name), cluster_config: { nodes }, invariants }));
 }
 
 /** Stops at the first violation. */

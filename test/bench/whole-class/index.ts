@@ -4,12 +4,11 @@ import { PAXOS_BUGS, RAFT_BUGS } from './bugs.ts';
 import { eachAlone, type Edit } from './edited.ts';
 import {
   culprit,
-  currentGuide,
   type Failure,
   failsAgain,
   type Guide,
+  guideOf,
   type Library,
-  olderGuide,
   runTest,
 } from './guide.ts';
 
@@ -49,9 +48,7 @@ export async function wholeClassBench(flags: Flags): Promise<object> {
     const bugs = Object.keys(BUGS[library]).filter(isChosen);
     const edits = Object.entries(EDITS[library]).filter(([bug]) => isChosen(bug));
     if (bugs.length + edits.length === 0) continue;
-    const taught = await (against === undefined
-      ? currentGuide(library, seed)
-      : olderGuide(library, seed, against));
+    const taught = await guideOf(library, seed, against);
     const guide = { ...taught, numRuns: Number(flags.runs ?? taught.numRuns) };
     if (columns.includes('bugs') && bugs.length > 0) {
       const { found, left, pass } = untilGreen(guide, bugs, print);

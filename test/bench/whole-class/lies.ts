@@ -1,5 +1,5 @@
 /** The guide's property with lies: what it finds in a PBFT class, and what a value costs. */
-import { AFTER_LIES, currentGuide, olderGuide, runTest, type Guide } from './guide.ts';
+import { guideOf, runTest, type Guide } from './guide.ts';
 
 export interface LieFlags {
   readonly only?: string;
@@ -15,16 +15,9 @@ const WARNINGS: Readonly<Record<string, string>> = {
 };
 
 export async function guideWithLies(flags: LieFlags, protocol: string): Promise<Guide> {
-  const seed = Number(flags.seed ?? 1);
-  const current = await currentGuide('pbft', seed);
-  const { api } = flags.against ? await olderGuide('pbft', seed, flags.against) : current;
-  const isKnown = (id: string): boolean => flags.against === undefined || id !== AFTER_LIES;
-  const scenarios = current.scenarios.slice(-1).map((scenario) => ({
-    ...scenario,
-    protocol,
-    invariants: scenario.invariants?.filter(isKnown) ?? [],
-  }));
-  return { ...current, api, scenarios, numRuns: Number(flags.runs ?? current.numRuns) };
+  const guide = await guideOf('pbft', Number(flags.seed ?? 1), flags.against);
+  const scenarios = guide.scenarios.slice(-1).map((scenario) => ({ ...scenario, protocol }));
+  return { ...guide, scenarios, numRuns: Number(flags.runs ?? guide.numRuns) };
 }
 
 export function outcomeOf(guide: Guide, bugs: readonly string[]): string {
@@ -37,7 +30,7 @@ export function outcomeOf(guide: Guide, bugs: readonly string[]): string {
 const VALUES = { warmUp: 10, measured: 100 };
 
 export async function classLiesBench(): Promise<object> {
-  const guide = await currentGuide('pbft', 1);
+  const guide = await guideOf('pbft', 1);
   runTest({ ...guide, numRuns: VALUES.warmUp }, []);
   const withoutLiesMs = valueMs(guide, false);
   const withLiesMs = valueMs(guide, true);
