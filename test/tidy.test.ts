@@ -2,6 +2,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { checkHistory } from './tidy/history.ts';
 import { checkBoundaries } from './tidy/module-boundaries.ts';
 import { check } from './tidy/rules.ts';
 import { read, type Finding } from './tidy/source.ts';
@@ -28,16 +29,17 @@ const files = folders
   .toSorted((a, b) => (a < b ? -1 : 1))
   .map((path) => read(load(path)));
 
+const pages = ['docs', 'scenarios', 'traces', ...folders]
+  .flatMap(pathsBelow)
+  .concat(readdirSync(root))
+  .filter((path) => /\.(?:md|yaml)$/.test(path) && !/node_modules\/|\.cache\//.test(path));
+
 test('every file keeps the rules of the style guide', () => {
   const findings = [...files.flatMap(check), ...checkBoundaries(files)];
   expect(findings.map(format)).toEqual([]);
 });
 
 test('docs, scenarios, messages and comments avoid the rejected words', () => {
-  const pages = ['docs', 'scenarios', 'traces', ...folders]
-    .flatMap(pathsBelow)
-    .concat(readdirSync(root))
-    .filter((path) => /\.(?:md|yaml)$/.test(path) && !/node_modules\/|\.cache\//.test(path));
   expect(pages).toEqual(expect.arrayContaining(['README.md', 'docs/faults.md']));
   const findings = [
     ...pages.flatMap((path) => checkWording(load(path))),
@@ -45,5 +47,16 @@ test('docs, scenarios, messages and comments avoid the rejected words', () => {
   ];
   // The rule and its test quote the words, and the files of releases must not change.
   const own = findings.filter(({ path }) => !/^test\/(?:tidy|released)\//.test(path));
+  expect(own.map(format)).toEqual([]);
+});
+
+test('no page or comment tells the history of releases', () => {
+  // These say what has changed, or on which release a trial was made that cannot be repeated.
+  const dated = ['CHANGELOG.md', 'README.md', 'docs/figures.md'];
+  const findings = [
+    ...pages.filter((path) => !dated.includes(path)).flatMap((path) => checkHistory(load(path))),
+    ...files.flatMap((file) => checkHistory(file, file.comments)),
+  ];
+  const own = findings.filter(({ path }) => !/^test\/released\/.*\.yaml$/.test(path));
   expect(own.map(format)).toEqual([]);
 });

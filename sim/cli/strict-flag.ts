@@ -1,4 +1,4 @@
-/** Reads `--strict=0.14.0` and `--strict 0.14.0` as `--strict`, which takes no value. */
+/** `--strict` takes no value, but accepts `true` or the number of a release, and ignores it. */
 import { existsSync } from 'node:fs';
 
 const VALUE = /^(?:true|\d+\.\d+\.\d+)$/;

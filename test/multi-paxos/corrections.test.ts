@@ -1,4 +1,4 @@
-/** Each bug of an earlier release shows in its mutant's script, and only with that mutant. */
+/** Each corrected bug shows in its mutant's script, and only with that mutant. */
 import { describe, expect, test } from 'vitest';
 import { multiPaxosEntry as entry } from '../../protocols/multi-paxos/entry.ts';
 import { runPrefix, timed, World } from '../../sim/engine/index.ts';

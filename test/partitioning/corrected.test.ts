@@ -1,4 +1,4 @@
-/** Bugs of release 0.12.0 in the protocols of partitioning, and in their invariants. */
+/** Real bugs of the protocols of partitioning and of their invariants stay corrected. */
 import { describe, expect, test } from 'vitest';
 import type { RangeState } from '../../protocols/partitioning/ranges/state.ts';
 import { consistentHashingEntry } from '../../protocols/partitioning/ring-store/entry.ts';

@@ -1,4 +1,4 @@
-/** Each bug of an earlier release does its harm with its mutant, and none without it. */
+/** Each corrected bug does its harm with its mutant, and none without it. */
 import { describe, expect, test } from 'vitest';
 import { fetchedFromLiar } from '../../protocols/pbft/mutants/corrected.ts';
 import { committed, executedWithoutN3, prepared } from '../../protocols/pbft/mutants/mutant.ts';

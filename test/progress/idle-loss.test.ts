@@ -4,7 +4,7 @@ import { subject } from '../../sim/api/property.ts';
 import { runScenario } from '../../sim/trace/index.ts';
 import { slow } from '../helpers/slow.ts';
 
-/** On 0.13.0, Raft is accused with the seeds 22 and 27. */
+/** Few runs lose their leader at the critical moment. */
 const SEEDS = Array.from({ length: 30 }, (_, i) => String(i + 1));
 
 slow.each(['raft', 'multi-paxos'])('a right, idle %s is not accused under loss', (protocol) => {

@@ -1,4 +1,4 @@
-/** Runs in which release 0.12.0 gave a wrong answer or accused a correct Raft. */
+/** Runs that tempt Raft to give a wrong answer, or a check to accuse a correct Raft. */
 import { describe, expect, test } from 'vitest';
 import type { ClientState } from '../../protocols/common/client.ts';
 import { resolvedOptions } from '../../protocols/raft/entry-options.ts';

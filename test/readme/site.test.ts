@@ -1,5 +1,5 @@
 /** The pages of the site, without building it. */
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -33,11 +33,9 @@ test('the site describes the regression traces and has their files', () => {
 test('the sidebar has its parts, and every page of the manual once', () => {
   const parts = sidebarOf('.');
   const listed = parts.flatMap(({ items }) => items.map(({ link }) => `${link.slice(1)}.md`));
-  // A page that has moved stays only for the messages of earlier releases.
   const pages = readdirSync('docs', { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.md') && name !== 'README.md')
-    .map((name) => `docs/${withSlashes(name)}`)
-    .filter((page) => !readFileSync(page, 'utf8').startsWith('# Moved'));
+    .map((name) => `docs/${withSlashes(name)}`);
   expect(parts.map(({ text }) => text)).toEqual([
     'Start',
     'Guides',

@@ -1,4 +1,4 @@
-/** Bugs of safety that this implementation had up to version 0.12.0. */
+/** Real bugs of safety, each of which was found in this implementation. */
 import {
   AGREEMENT,
   committed,

@@ -17,7 +17,7 @@ interface ServerExit extends Cause {
   readonly key: string;
   /** What version 0.6.0 said, if that lacked the reason. Stored failures have that key. */
   readonly former?: Pick<ServerExit, 'key' | 'text'>;
-  /** How its handler of a fatal signal has ended it. Up to 0.7.0, that was taken for the crash. */
+  /** How its handler of a fatal signal has ended it. Files up to 0.7.0 have that as the crash. */
   readonly ofHandler?: ServerExit;
 }
 type Logged = ExitLog<ServerExit>;
