@@ -5,7 +5,7 @@ import { Draft, formatProblems, migrated, setting } from '../scenario/index.ts';
 import { leadsOutside, relativePath, UsageError } from '../support/io/index.ts';
 import { packageVersion } from '../support/package/index.ts';
 import { newerRelease } from '../support/values/index.ts';
-import { checksMissingIn, type Trace, type TraceEnds } from '../trace/index.ts';
+import { checksMissingIn, type TraceEnds } from '../trace/index.ts';
 
 /** With its secrets. Throws if one of them is lacking. */
 export async function scenarioOfTrace({
@@ -20,7 +20,7 @@ export async function scenarioOfTrace({
 }
 
 /** The files that are saved from it have no retired key. Throws if it is no longer valid. */
-export async function openTrace(trace: Trace): Promise<Subject> {
+export async function openTrace(trace: TraceEnds): Promise<Subject> {
   const { file, text } = await scenarioOfTrace(trace);
   const opened = await openAsWritten(migrated(Draft.of(text)).text, file, catalogue);
   if (opened.ok) return withItsChecks(opened.open, trace);
@@ -31,9 +31,9 @@ export async function openTrace(trace: Trace): Promise<Subject> {
 }
 
 /** Another release had other defaults, and one of today's could end the run before its bug. */
-function withItsChecks(subject: Subject, { header, footer }: Trace): Subject {
+function withItsChecks(subject: Subject, { header, footer }: TraceEnds): Subject {
   if (header.engine === packageVersion()) return subject;
-  const missing = checksMissingIn(footer, subject.prepare(header.seed));
+  const missing = checksMissingIn(footer?.omitted?.whole ?? footer, subject.prepare(header.seed));
   if (missing.length === 0) return subject;
   const skip = [...(subject.scenario.skip ?? []), ...missing];
   return tryChanged(subject, setting({ skip })) ?? subject;

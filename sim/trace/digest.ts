@@ -7,7 +7,12 @@ import { Rolling } from './rolling.ts';
 
 /** Use it as a world's observer. After the run, `value` is the hash that a trace would have. */
 export class Digest implements Observer {
-  private readonly rolling = new Rolling();
+  private readonly rolling: Rolling;
+
+  /** `rolling` has the events so far. */
+  constructor(rolling = new Rolling()) {
+    this.rolling = rolling;
+  }
 
   /** 16 hexadecimal digits. */
   get value(): string {

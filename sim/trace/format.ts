@@ -247,9 +247,9 @@ const savedBySchema = z.object({
   isUnfinished: z.literal(true).optional(),
 });
 
-export const footerSchema = z.object({
+/** How a run, or the stored part of it, has ended. */
+const endSchema = z.object({
   reason: z.enum(['violation', 'time', 'events', 'quiet', 'interrupted']),
-  violation: violationSchema.nullable(),
   verdicts: z.array(verdictSchema),
   /** The ids of the verdicts `holds` whose invariants had nothing to check. */
   vacuous: z.array(z.string()).optional(),
@@ -262,14 +262,33 @@ export const footerSchema = z.object({
   }),
   /** The rolling hash after the last event. */
   hash: hash64,
+});
+
+const wholeRunSchema = z.object({
+  ...endSchema.shape,
+  /** The hash of each node after the last event. */
+  stateHashes: z.array(hash32),
+  story: storySchema.optional(),
+});
+
+export const footerSchema = z.object({
+  ...endSchema.shape,
+  violation: violationSchema.nullable(),
   /** For Linux executables: the processor's model, and the SHA-256 of each host file they read. */
   host: z.record(z.string(), z.string()).optional(),
   /** For programs: the build of Node that ran them, such as `v20.19.0 linux-x64`. */
   nodeBuild: z.string().optional(),
   /** In a trace without states: the hash of each node after the last event. */
   stateHashes: z.array(hash32).optional(),
-  /** The rest of a run whose trace reached the size limit. The other fields end at that limit. */
-  omitted: z.object({ events: count, violated: z.string().nullable() }).optional(),
+  /** The rest of a run that the trace has only in part. The other fields end with that part. */
+  omitted: z
+    .object({
+      events: count,
+      violated: z.string().nullable(),
+      /** Set in an abridged trace, whose seed gives the rest. */
+      whole: wholeRunSchema.optional(),
+    })
+    .optional(),
   /** The search has ended its faults only after the last event; see `asPlayed`. */
   endsFaults: z.literal(true).optional(),
   /** The search that found the violation. `changes` turn the scenario into the searched one. */
@@ -303,6 +322,7 @@ export type TraceEvent = z.infer<typeof eventSchema>;
 export type Verdict = z.infer<typeof verdictSchema>;
 /** How the run of a trace ended, with its verdicts. */
 export type TraceFooter = z.infer<typeof footerSchema>;
+export type WholeRun = z.infer<typeof wholeRunSchema>;
 export type SavedBy = z.infer<typeof savedBySchema>;
 export type TraceEnds = Pick<Trace, 'header' | 'footer'>;
 export type TracedViolation = z.infer<typeof violationSchema>;

@@ -1,4 +1,5 @@
 /** Traces: record, write, read, replay, compare, explain and export. */
+export { playWhole, wholeDifference, wholeRunOf } from './abridged.ts';
 export { cycleOf } from './cycle.ts';
 export { diffText, diffTraces } from './diff.ts';
 export { differences } from './difference.ts';
@@ -12,7 +13,7 @@ export { checksum, frame, frameHead, frameNames, FrameType, magic } from './file
 export { foreignFile } from './file/foreign.ts';
 export { PAGES_KEPT } from './file/paged.ts';
 export { frameHeads, readEnds } from './file/read.ts';
-export type { SavedBy, TraceEnds } from './format.ts';
+export type { SavedBy, TraceEnds, WholeRun } from './format.ts';
 export { hasViolation, isInnerSeed, runIdOf, seedText } from './origin.ts';
 export { addingSavedBy, reopen, withSavedBy, withSearch, withStory } from './file/reopen.ts';
 export { PAGED_FROM_BYTES, type ByteSource } from './file/read.ts';

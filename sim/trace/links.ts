@@ -36,6 +36,11 @@ export function indexLinks({ schedule }: World): void {
   schedule.watcher = links;
 }
 
+/** Ends the cost of the index, once no more events will be looked up. */
+export function dropLinks({ schedule }: World): void {
+  if (schedule.watcher instanceof Links) schedule.watcher = null;
+}
+
 /** The pending events at `actor` that come from `from`, in no meaningful order. */
 export function eachOnLink(
   { schedule }: World,

@@ -7,12 +7,12 @@ import type { PendingEvent, SendRecord, Strategy } from '../engine/index.ts';
 import type { World, WorldView } from '../engine/index.ts';
 import { tracedNote } from './notes.ts';
 import { briefLog } from './brief-log.ts';
-import { timerText } from './digest.ts';
+import { Digest, timerText } from './digest.ts';
 import { watchDraws } from './draws.ts';
 import { formatVersion, textHash } from './format.ts';
 import type { StoryData, TraceEvent, TraceFooter, TraceHeader, Verdict } from './format.ts';
 import { countOlderTwins } from './find.ts';
-import { indexLinks } from './links.ts';
+import { dropLinks, indexLinks } from './links.ts';
 import { isMessage, Messages } from './messages.ts';
 import { NodeStates, stateHash } from './node-states.ts';
 import { own } from './own.ts';
@@ -43,12 +43,15 @@ export interface Extent {
   /** The trace ends with the event that reaches one of these limits. */
   readonly mostBytes?: number;
   readonly mostEvents?: number;
+  /** Sets low limits. If the run has no violation, the footer gets what a rerun must match. */
+  readonly isAbridged?: boolean;
   /** Called with the number of events in the trace, when the first later one is left out. */
   readonly onFull?: (events: number) => void;
 }
 
 /** Commands read at most 2 GB. The rest is room for the last event and the footer. */
-const MOST_BYTES = 1_900_000_000;
+const WHOLE = { mostBytes: 1_900_000_000, mostEvents: Infinity };
+const ABRIDGED = { mostBytes: 4_000_000, mostEvents: 5000 };
 
 /** The events between two snapshots take at least this many times the bytes of the first. */
 const SNAPSHOT_SPACING = 4;
@@ -63,6 +66,8 @@ export class Recorder implements Observer {
   private readonly about: About;
   private readonly sink: Sink;
   private readonly rolling = new Rolling();
+  /** Goes on with the hash once the trace is full. */
+  private readonly rest = new Digest(this.rolling);
   private readonly messages = new Messages();
   private readonly extent: Required<Extent>;
   private writer: FrameWriter | null = null;
@@ -88,9 +93,10 @@ export class Recorder implements Observer {
   private currentKind = -1;
 
   constructor(about: About, strategy: Strategy, sink: Sink, extent: Extent = {}) {
-    const { states = true, firstEvent = 0, onFull = () => {} } = extent;
-    const { mostBytes = MOST_BYTES, mostEvents = Infinity } = extent;
-    this.extent = { states, firstEvent, mostBytes, mostEvents, onFull };
+    const { states = true, firstEvent = 0, isAbridged = false, onFull = () => {} } = extent;
+    const usual = isAbridged ? ABRIDGED : WHOLE;
+    const { mostBytes = usual.mostBytes, mostEvents = usual.mostEvents } = extent;
+    this.extent = { states, firstEvent, mostBytes, mostEvents, isAbridged, onFull };
     this.about = about;
     this.sink = sink;
     this.strategy = watchDraws(strategy, (draw) => {
@@ -133,8 +139,9 @@ export class Recorder implements Observer {
 
   beforeEvent(event: PendingEvent): void {
     const { world } = this;
-    this.listening = true;
     this.currentKind = event.kind;
+    if (this.full !== null) return;
+    this.listening = true;
     this.isLost = event.actor >= 0 && world.nodes[event.actor]?.status === 'down';
     this.olderTwins = countOlderTwins(world, event);
     this.along = alongWords(world, event);
@@ -142,6 +149,7 @@ export class Recorder implements Observer {
   }
 
   onSend(send: SendRecord): void {
+    if (this.full !== null) return this.rest.onSend(send);
     const { parts } = this;
     const recorded = isMessage(send.payload) ? this.messages.sent(send) : sendOf(send);
     if (parts.sends === undefined) parts.sends = [recorded];
@@ -149,19 +157,21 @@ export class Recorder implements Observer {
   }
 
   onLog(node: number, event: LogEvent): void {
-    const brief = briefLog(event);
+    const brief = this.full === null ? briefLog(event) : null;
     if (brief !== null) (this.parts.logs ??= []).push({ node, event: own(brief) as never });
   }
 
   onNote(node: number, note: Note): void {
-    (this.parts.logs ??= []).push(tracedNote(node, note));
+    if (this.full === null) (this.parts.logs ??= []).push(tracedNote(node, note));
   }
 
   onFault(done: FaultAction): void {
+    if (this.full !== null) return this.rest.onFault(done);
     this.parts.fault = own(done) as FaultAction;
   }
 
   onOutcome(client: number, sequence: number, completion: Completion): void {
+    if (this.full !== null) return;
     const outcome = { client, sequence, completion: own(completion) as Completion };
     (this.parts.outcomes ??= []).push(outcome);
   }
@@ -172,6 +182,10 @@ export class Recorder implements Observer {
     this.listening = false;
     this.currentKind = -1;
     const { index, at, event } = record;
+    if (this.full !== null) {
+      if (index === this.full.counters.events) this.extent.onFull(index);
+      return this.rest.afterEvent(view, record);
+    }
     const { kind, actor, from, cause, payload } = event;
     const message = kind === EventKind.message ? this.messages.arrived(world, event) : null;
     const content = message?.hash ?? (payload === null ? undefined : contentHash(payload) >>> 0);
@@ -220,23 +234,33 @@ export class Recorder implements Observer {
     assert(writer !== null, 'a recording ends after it began');
     const footer = this.footer(reason, verdicts);
     const events = footer.counters.events - (full ?? footer).counters.events;
-    const omitted = { events, violated: footer.violation?.invariant ?? null };
-    writer.value(FrameType.footer, events === 0 ? { ...footer, story } : { ...full, omitted });
+    const last =
+      events === 0
+        ? { ...footer, story }
+        : { ...full, omitted: this.omitted(footer, events, story) };
+    writer.value(FrameType.footer, last);
     return footer.hash;
   }
 
+  private omitted(footer: TraceFooter, events: number, story?: StoryData): TraceFooter['omitted'] {
+    const { violation, reason, verdicts, vacuous, counters, hash } = footer;
+    const omitted = { events, violated: violation?.invariant ?? null };
+    // The states are not whole in an event that was cut off at a limit.
+    if (!this.extent.isAbridged || violation !== null || this.currentKind >= 0) return omitted;
+    const stateHashes = this.world.nodes.map(stateHash);
+    return { ...omitted, whole: { reason, verdicts, vacuous, counters, hash, stateHashes, story } };
+  }
+
   private write(writer: FrameWriter, event: RecordedEvent): void {
-    const { extent, states, full } = this;
+    const { extent, states } = this;
     const count = event.index + 1;
-    if (full !== null) {
-      this.states = null;
-      if (event.index === full.counters.events) extent.onFull(event.index);
-    } else if (count > extent.firstEvent) {
+    if (count > extent.firstEvent) {
       const isDue = writer.event(event, packEvent) && writer.size >= this.snapshotDue;
       if (isDue && states !== null) this.snapshot(writer, states.snapshot());
       if (writer.size < extent.mostBytes && count < extent.mostEvents) return;
       const open = verdictsOf(this.world).map(({ id }): Verdict => ({ id, outcome: 'unknown' }));
       this.full = this.footer('events', open);
+      dropLinks(this.world);
     } else if (count === extent.firstEvent) {
       this.firstSnapshot(writer);
     }

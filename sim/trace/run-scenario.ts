@@ -32,6 +32,8 @@ export interface RunOptions {
   readonly record?: { readonly about: About; readonly sink: Sink } & Extent;
   /** Polled regularly. If it returns true, the run ends early. */
   readonly interrupted?: () => boolean;
+  /** Repeats a run that was interrupted after this many events. */
+  readonly interruptedAfter?: number;
   /** Called before a yield within a slice. Real time causes it, so it must change no result. */
   readonly onPause?: () => void;
 }
@@ -70,7 +72,7 @@ export function* runInSlices(
   options: RunOptions,
   sliceEvents: number,
 ): Generator<World, ScenarioRun, void> {
-  const { strategy = timed, observers = [], record, interrupted = () => false } = options;
+  const { strategy = timed, observers = [], record } = options;
   const { limits, scenario } = prepared;
   const isWhole = limits.untilUs === scenario.duration && limits.maxEvents === scenario.max_events;
   if (isWhole && strategy === timed) prepared.world.checkSize?.();
@@ -86,7 +88,7 @@ export function* runInSlices(
   let script: PrefixFailure | null;
   let reason: EndReason = 'interrupted';
   try {
-    script = yield* perform(prepared, world, interrupted);
+    script = yield* perform(prepared, world, options);
     for (const observer of observers) observer.afterSchedule?.(world);
     if (script === null) reason = yield* continued(prepared, world, options, sliceEvents);
   } catch (error) {
@@ -194,14 +196,19 @@ function recorded({ footer }: Trace, { world }: Prepared): Prepared['world'] {
   return { ...world, invariants, maxEvents: undefined };
 }
 
+function isInterrupted(world: World, options: RunOptions): boolean {
+  const { interrupted, interruptedAfter = Infinity } = options;
+  return interrupted?.() === true || world.counters.events >= interruptedAfter;
+}
+
 /** The script, one step at a time. */
 function* perform(
   { prefix }: Prepared,
   world: World,
-  interrupted: () => boolean,
+  options: RunOptions,
 ): Generator<World, PrefixFailure | null, void> {
   for (let step = 0; step < prefix.length && world.violation === null; step++) {
-    if (interrupted()) return null;
+    if (isInterrupted(world, options)) return null;
     const failure = runPrefix(world, prefix.slice(step, step + 1));
     if (failure !== null) return { ...failure, step };
     yield world;
@@ -212,13 +219,14 @@ function* perform(
 function* continued(
   { continues, limits }: Prepared,
   world: World,
-  { interrupted, onPause }: RunOptions,
+  options: RunOptions,
   sliceEvents: number,
 ): Generator<World, EndReason, void> {
+  const { interrupted, interruptedAfter = Infinity, onPause } = options;
   if (world.violation !== null) return 'violation';
-  if (interrupted?.() === true) return 'interrupted';
+  if (isInterrupted(world, options)) return 'interrupted';
   if (!continues) return world.finish() === null ? 'quiet' : 'violation';
-  const last = world.counters.events + limits.maxEvents;
+  const last = Math.min(world.counters.events + limits.maxEvents, interruptedAfter);
   const isSliced = sliceEvents < Infinity;
   const stops = interrupted && { interrupted, maxProgramWork: isSliced ? SLICE_WORK : Infinity };
   for (;;) {
@@ -232,6 +240,7 @@ function* continued(
       yield world;
       if (reason !== 'interrupted' && world.finish(true) !== null) return 'violation';
     }
+    if (reason === 'events' && world.counters.events >= interruptedAfter) return 'interrupted';
     if (reason !== 'events' || world.counters.events >= last) return reason;
     yield world;
   }

@@ -1,7 +1,7 @@
 /** Prints why an invariant is violated in a trace. */
 import { formatLines, printable, rareNeeds, rareText } from '../../report/index.ts';
 import { replayStory, storyJson, storyLines, whyText } from '../../report/index.ts';
-import { explain, violationText } from '../../trace/index.ts';
+import { explain, violationText, wholeRunOf } from '../../trace/index.ts';
 import { ExitCode, type Session } from '../terminal/index.ts';
 import type { ExplainFlags } from './flags.ts';
 import { learnOlderSecrets, readTraceFile } from '../input/index.ts';
@@ -17,7 +17,8 @@ export async function explainCommand(
   const needs = rareNeeds(trace);
   const found = explain(trace);
   // A witness has a story, but no violation.
-  const storyData = trace.footer?.story ?? (found && replayStory(file.bytes));
+  const storyData =
+    (wholeRunOf(trace) ?? trace.footer)?.story ?? (found && replayStory(file.bytes));
   const lines = storyData ? storyLines(storyData) : null;
   if (found !== null && lines === null)
     session.io.note('this trace has no story; open it with view --story\n');

@@ -16,6 +16,7 @@ export {
   readTraceFile,
   unusableTrace,
 } from './trace-file.ts';
+export { readWholeTrace, wholeTraceOf, type Consent } from './whole-run.ts';
 export { optionsOf } from './options.ts';
 export { onDisk } from './on-disk.ts';
 export { parseBounds } from './bounds.ts';

@@ -10,6 +10,7 @@ import {
   readPaged,
   type Trace,
   type TraceEnds,
+  wholeRunOf,
 } from '../../trace/index.ts';
 import { packageVersion } from '../../support/package/index.ts';
 import { printable } from '../../support/values/index.ts';
@@ -36,7 +37,9 @@ export function readTraceFile(
   if (trace === null) throw unusableTrace(path, problem, session);
   if (problem !== null) session.io.note(`${path}: ${problem}\n`);
   const omitted = omittedText(trace.footer);
-  if (omitted !== null) session.io.note(`${path}: ${printable(omitted)}\n`);
+  // What to say of an abridged trace depends on what the command does with the rest.
+  if (omitted !== null && wholeRunOf(trace) === null)
+    session.io.note(`${path}: ${printable(omitted)}\n`);
   return {
     trace,
     get bytes() {

@@ -3,9 +3,11 @@ import { WARNING_GROUP, type Violation } from '../../engine/index.ts';
 import { printable, rareNeeds, rareText } from '../../report/index.ts';
 import { missingRules } from '../../evidence/index.ts';
 import { isClassFile } from '../../load/registry/index.ts';
+import type { Subject } from '../../load/run/index.ts';
 import { moduleNamedIn, PROGRAMS, type Prepared } from '../../scenario/index.ts';
 import { momentOf, seedText, snapshotEvery, whenText } from '../../trace/index.ts';
-import type { Divergence, Moment, Trace } from '../../trace/index.ts';
+import { playWhole, reopen, wholeDifference, wholeRunOf } from '../../trace/index.ts';
+import type { Divergence, Moment, ReplayReport, Trace } from '../../trace/index.ts';
 import { ExitCode, UsageError, type Session } from '../terminal/index.ts';
 import { inspect } from './inspect.ts';
 import { lenient, storyRow } from './lenient.ts';
@@ -13,7 +15,7 @@ import { noteStoredScenario } from './stored-scenario.ts';
 import type { ReplayFlags } from './flags.ts';
 import { count } from '../../report/story/index.ts';
 import { openTrace } from '../../pipeline/index.ts';
-import { authorizeCode, nearestTraces, readTraceFile } from '../input/index.ts';
+import { authorizeCode, nearestTraces, readTraceFile, wholeTraceOf } from '../input/index.ts';
 import { referencesIn, secretOf } from '../../support/io/index.ts';
 import { packageVersion } from '../../support/package/index.ts';
 import { otherHost, type OtherHost } from './host.ts';
@@ -36,7 +38,8 @@ export async function replayCommand(
     throw new UsageError(`${problem}${nearestTraces(words, `${session.call} ${command}`)}`);
   }
   const file = readTraceFile(path, session, command);
-  const { trace, isWhole } = file;
+  const { isWhole } = file;
+  let { trace } = file;
   const { header } = trace;
   if (isOfOtherRelease(trace)) {
     const recorded = printable(header.engine);
@@ -44,6 +47,10 @@ export async function replayCommand(
   }
   await authorizeCode(trace, flags, session);
   checkFlags(trace, flags);
+  if (flags.lenient !== true && (flags.prints === true || flags.inspect === true)) {
+    const whole = await wholeTraceOf(path, trace, { ...flags, runsCode: true }, session);
+    trace = (whole && reopen(whole)) ?? trace;
+  }
   const other = flags.lenient === true ? null : await otherHost(trace);
   if (other?.isOtherProgram === true) return notReplayed(path, trace, other, flags, session);
   const inspection = flags.inspect === true ? await inspect(trace, flags, session) : null;
@@ -59,6 +66,7 @@ export async function replayCommand(
       noteLackingSecrets(file.bytes, header.scenario.text, session);
     return strict(path, trace, isWhole, prepared, flags, session, {
       ...replayed,
+      report: withRest(replayed.report, trace, subject),
       other,
     });
   } catch (error) {
@@ -68,6 +76,17 @@ export async function replayCommand(
   } finally {
     inspection?.end();
   }
+}
+
+/** After the stored part of an abridged trace, its seed must give the recorded end. */
+function withRest(report: ReplayReport, trace: Trace, subject: Subject): ReplayReport {
+  const whole = wholeRunOf(trace);
+  if (whole === null || report.divergence !== null) return report;
+  const run = playWhole(whole, subject.prepare(trace.header.seed));
+  const message = wholeDifference(whole, run, !isOfOtherRelease(trace));
+  if (message === null) return { ...report, events: run.events, hash: run.hash };
+  const divergence = { index: report.events, message, expected: null, actual: null };
+  return { ...report, violation: run.violation, divergence };
 }
 
 /** Secrets are used early, so the beginning of a long trace is enough. */
@@ -126,7 +145,7 @@ function strict(
 ): ExitCode {
   const { io, paint, call } = session;
   const { divergence, events, hash, violation, notAsked } = report;
-  const isAll = isWhole && trace.footer?.omitted === undefined;
+  const isAll = isWhole && (trace.footer?.omitted === undefined || wholeRunOf(trace) !== null);
   const outcome = divergence !== null ? 'diverged' : isAll ? 'same' : 'incomplete';
   const { seed } = trace.header;
   const needs = divergence === null ? rareNeeds(trace) : [];
@@ -139,7 +158,9 @@ function strict(
     // JSON form: An exact replay
     io.print(`${JSON.stringify({ ...result, ...open, ...since, ...seen?.json })}\n`);
   } else if (divergence !== null) {
-    io.print(`${paint.bad(`${paint.no} diverged`)} ${printable(divergedText(divergence))}\n`);
+    io.print(
+      `${paint.bad(`${paint.no} diverged`)} ${printable(divergedText(divergence, trace))}\n`,
+    );
     io.print(`${seedText(trace)} · the first ${count(events, 'event')} are the same\n`);
     if (other !== null) io.print(`since the trace was recorded:\n  ${other.lines.join('\n  ')}\n`);
     if (nodeBuilds !== undefined) io.print(nodeBuildsText(nodeBuilds));
@@ -172,6 +193,8 @@ function strict(
 }
 
 function comparedText(trace: Trace): string {
+  if (wholeRunOf(trace) !== null)
+    return `the ${trace.events.length} stored events match the trace, as does the hash of all`;
   if (isOfOtherRelease(trace)) return 'times, messages and faults match the trace';
   if (trace.header.states === false) {
     const ends = trace.footer?.stateHashes ? 'final states' : 'initial states';
@@ -195,7 +218,9 @@ function likelyCause({ header }: Trace): string {
   return moduleNamedIn(header.scenario.text)?.endsWith('.wasm') === false ? nondeterminismHint : '';
 }
 
-function divergedText({ index, message }: Divergence): string {
+function divergedText({ index, message }: Divergence, trace: Trace): string {
+  if (wholeRunOf(trace) !== null && index === trace.events.length)
+    return `after the events that the trace stores: ${message}`;
   return index < 0 ? `at the start: ${message}` : `at event ${index}: ${message}`;
 }
 

@@ -24,8 +24,11 @@ import {
   followPrepared,
   hasViolation,
   momentOf,
+  omittedText,
+  playWhole,
   replayPrepared,
   whenText,
+  wholeRunOf,
 } from '../../trace/index.ts';
 import type { Trace } from '../../trace/index.ts';
 import { noteText, quoted, table } from '../../support/io/index.ts';
@@ -56,10 +59,13 @@ export async function lenient(
   const known = knownIn(trace, subject);
   const asked = known && (await ask(path, trace, known, session));
   // Skipped events are delays that the scenario may not allow, so a failure is decided by `ask`.
-  const violation = asked ? asked.violation : world.violation;
+  const whole = wholeRunOf(trace);
+  const rest = whole && world.violation === null ? playWhole(whole, subject.prepare(seed)) : null;
+  if (rest !== null) io.note(`${omittedText(trace.footer)}, so its seed was also run to the end\n`);
+  const violation = asked ? asked.violation : (rest ?? world).violation;
   const missing = violation === null ? (missingRules(subject.scenario)?.message ?? null) : null;
   const isOpen =
-    missing !== null || (asked ? asked.outcome !== 'not-found' : !!trace.footer?.omitted);
+    missing !== null || (asked ? asked.outcome !== 'not-found' : !!trace.footer?.omitted && !whole);
   const shown = asked?.trace ?? trace;
   const needs = violation === null ? [] : rareNeeds(shown);
   const performed = followed.performed.length;

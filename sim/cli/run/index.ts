@@ -27,7 +27,7 @@ export function registerRun(program: Command, io: Io): void {
     .option('--set <key=values>', 'give a key each of these values; may be repeated', collect)
     .option('--csv <path>', 'write the figures of each run as a row of this file')
     .option('--report <path>', 'write an HTML page with plots of the figures')
-    .addOption(testFlag('out', 'the file or folder for the trace (default: out/)'))
+    .addOption(testFlag('out', 'the file or folder for the whole trace (default: out/)'))
     .option('--no-trace', 'do not save a trace')
     .option('--no-html', 'do not write an HTML report for a violation')
     .option('--log <path>', "write the run's log as JSON lines to this file or folder")

@@ -20,6 +20,8 @@ export function jsonOf(report: RunReport) {
     virtualMs: run.virtualUs / 1000,
     hash: run.hash,
     trace: plan.trace?.path ?? null,
+    /** If the trace has only the beginning of a long pass: its events. `--out` keeps all. */
+    storedEvents: report.storedEvents ?? null,
     invariants: run.verdicts.map((one) => ({
       id: one.id,
       outcome: one.outcome,

@@ -116,7 +116,7 @@ export function printResult(
   const unexpected = outcome.verdict.failures.filter(({ expected }) => !expected);
   const steps = outcome.firstWrongStep ? [outcome.firstWrongStep] : [];
   if (unexpected.length > 0) io.print(acceptText([...unexpected, ...steps], session));
-  const commands = [...traceRows(plan, page, session), ...reproduce];
+  const commands = [...traceRows(outcome, page, session), ...reproduce];
   io.print(`${table(commands, 8)}\n${runIdLine(outcome)}\n`);
 }
 
@@ -137,9 +137,13 @@ function causeOf(report: RunReport, violation: Violation): Cause {
 
 type Row = readonly [string, string];
 
-function traceRows({ trace }: Plan, page: string | null, { call }: Session): Row[] {
+function traceRows(report: RunReport, page: string | null, { call }: Session): Row[] {
+  const { plan, storedEvents } = report;
+  const { trace } = plan;
   if (trace === null) return [];
+  const stored = `the first ${count(storedEvents ?? 0, 'event')}; the seed gives the rest, and --out keeps all`;
   return [
+    ...(storedEvents === undefined ? [] : [['Stored', stored] as const]),
     page === null ? ['View', `${call} view ${quoted(trace.path)}`] : ['Report', page],
     ['Replay', `${call} replay ${quoted(trace.path)}`],
   ];

@@ -1,5 +1,5 @@
 /** The files that a run writes as it goes. If one fails, the run goes on to tell its violation. */
-import { discard, UsageError, type Output, type Session } from '../terminal/index.ts';
+import { discard, openOutput, UsageError, type Output, type Session } from '../terminal/index.ts';
 
 type Name = 'trace' | 'log' | 'metrics';
 
@@ -20,6 +20,19 @@ export class RunFiles {
     const output = this.outputs[name];
     this.complete(name, write);
     if (output !== null && this.outputs[name] === null) discard(output);
+  }
+
+  /** Drops what was written, and begins the file anew. */
+  restart(name: Name): void {
+    this.outputs[name] = this.complete(name, (output) => {
+      discard(output);
+      return openOutput(output.path, output.format);
+    });
+  }
+
+  drop(name: Name): void {
+    this.complete(name, discard);
+    this.outputs[name] = null;
   }
 
   /** Like `write`, for the step that closes the file. */

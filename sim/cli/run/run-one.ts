@@ -1,6 +1,9 @@
 /** Runs one scenario once, recording its story and trace. The run can be interrupted. */
 import { readFileSync } from 'node:fs';
-import { EndlessError, type World } from '../../engine/index.ts';
+import { basename } from 'node:path';
+import { EndlessError, setAside, type World } from '../../engine/index.ts';
+import { wantsViolation } from '../../evidence/index.ts';
+import { rememberRun } from '../../load/registry/index.ts';
 import { discard, maskSecrets, nextTurn } from '../../support/io/index.ts';
 import { LogWriter, Meter, Metrics, type RunFigures } from '../../trace/metrics/index.ts';
 import {
@@ -57,6 +60,8 @@ export interface RunReport {
   readonly seconds: number;
   /** Set only if the report needs it: for a violation, or with -v. */
   readonly trace: Trace | null;
+  /** Set if the trace is abridged. */
+  readonly storedEvents?: number | undefined;
   readonly firstWrongStep?: WrongStep;
   /** The violation is an early warning, and the rest of the run showed no harm. */
   readonly hasGoneOn?: boolean;
@@ -67,6 +72,12 @@ export const SLICE = 1024;
 
 /** From this many nodes on, comparing states after each event costs several times the run. */
 const LARGE_CLUSTER = 100;
+
+const NOT_REPEATED =
+  'no trace is saved: the run went differently when it was repeated to record it, so the code is ' +
+  'not deterministic; with --out, a run is recorded at once\n';
+
+const violatedIn = ({ violation }: ScenarioRun): string | undefined => violation?.invariant;
 
 /** The caller must pass the report to `keepRun` or `discardRun`. */
 export async function runOne(
@@ -92,6 +103,9 @@ export async function runOne(
   const observers = [witness, story, ...(meter ? [meter] : []), ...reports.observers];
   const progress = new Progress(io, prepared.limits.untilUs);
   const states = flags.verbose > 0 || needsStates(open);
+  const isAbridged = mayAbridge(plan, prepared, flags);
+  let storedEvents: number | undefined;
+  let isRepeatable = true;
   const onFull = (events: number) => {
     progress.clear();
     io.note(
@@ -99,19 +113,22 @@ export async function runOne(
         'the run and its checks continue\n',
     );
   };
+  const abridged = { isAbridged, onFull: (events: number) => void (storedEvents = events) };
   const options = {
     observers,
     interrupted,
-    ...(sink && { record: { about, sink, states, onFull } }),
+    ...(sink && { record: { about, sink, states, ...(isAbridged ? abridged : { onFull }) } }),
   };
   try {
     const began = io.clock();
     const run = await drain(runInSlices(prepared, options, SLICE), progress);
+    if (run.violation !== null || run.script !== null) await recordWhole(run);
+    if (storedEvents !== undefined) rememberRun(open.text, basename(file));
     reports.end();
     files.complete('log', keep);
     files.complete('metrics', keep);
     let trace = files.get('trace');
-    const needsTrace = run.violation !== null || flags.verbose > 0;
+    const needsTrace = (run.violation !== null && isRepeatable) || flags.verbose > 0;
     // A trace that went to a pipe cannot be read back.
     const draft = trace && isOnDisk(trace) ? trace.draft : null;
     const read = () => reopen(draft ? (onDisk(draft) ?? readFileSync(draft)) : again());
@@ -138,11 +155,13 @@ export async function runOne(
       figures: meter?.figures(),
       seconds,
       trace: opened,
+      storedEvents,
     };
   } catch (error) {
     if (error instanceof UsageError) throw error;
-    const trace = files.get('trace');
     const hasTrace = error instanceof EndlessError && world !== null;
+    if (hasTrace) await recordWhole(null);
+    const trace = files.get('trace');
     const saved = hasTrace && trace ? keepTrace(trace, spare(plan.place), session).path : null;
     if (saved !== null) io.note(`trace: ${saved}\n`);
     const index = (world as World | null)?.eventIndex ?? -1;
@@ -157,6 +176,30 @@ export async function runOne(
     progress.clear();
   }
 
+  /**
+   * Replaces an abridged trace, by playing its run again. That run is known to end, so it is not
+   * interrupted. `first` is null if it has ended at a limit.
+   */
+  async function recordWhole(first: ScenarioRun | null): Promise<void> {
+    if (storedEvents === undefined || sink === null) return;
+    storedEvents = undefined;
+    files.restart('trace');
+    const told = { afterEvent() {}, storyToSave: () => story.storyToSave() };
+    const whole = { observers: [told], record: { about, sink, states, onFull } };
+    try {
+      const again = await drain(runInSlices(open.prepare(seed), whole, SLICE), progress);
+      if (again.hash === first?.hash && violatedIn(again) === violatedIn(first)) return;
+    } catch (error) {
+      if (first === null && error instanceof EndlessError) return;
+      setAside(error);
+    }
+    // The trace would show another run than the report.
+    files.drop('trace');
+    isRepeatable = false;
+    progress.clear();
+    io.note(NOT_REPEATED);
+  }
+
   /** Recreates a trace that was not saved. Runs are deterministic, so it is the same run. */
   function again(): Uint8Array {
     const keep = (part: Uint8Array) => void memory.push(part);
@@ -164,6 +207,13 @@ export async function runOne(
       runScenario(open.prepare(seed), { record: { about, sink: keep, states } });
     return joinParts(memory);
   }
+}
+
+/** A trace that the user has not asked for needs only the beginning of a run that passes. */
+function mayAbridge({ trace, open }: Plan, { expectation }: Prepared, flags: RunFlags): boolean {
+  if (flags.out !== undefined || flags.verbose > 0 || !isOnDisk(trace)) return false;
+  // Programs are slow to repeat, and may read their host.
+  return open.scenario.protocol !== PROGRAMS && !wantsViolation(expectation);
 }
 
 /** A longer run may follow one without a violation, which must replace no failure until then. */

@@ -4,13 +4,14 @@
  */
 import { inPieces, maskedValue, maskSecrets, referencesIn } from '../../support/io/index.ts';
 import { diffText, diffTraces, PAGES_KEPT, traceInfo } from '../../trace/index.ts';
-import { messagePackParts, traceShiviz, type Trace } from '../../trace/index.ts';
+import { messagePackParts, reopen, traceShiviz, type Trace } from '../../trace/index.ts';
 import { jsonLines, textLines, traceMermaid } from '../../trace/index.ts';
 import { ExitCode, UsageError, writeWhole, type Session } from '../terminal/index.ts';
 import type { ExportFlags } from './flags.ts';
 import { refuseLargeFrames } from './large-frames.ts';
 import { traceVitest } from './test-text.ts';
 import { authorizeCode, learnOlderSecrets, readTraceFile } from '../input/index.ts';
+import { readWholeTrace, wholeTraceOf } from '../input/index.ts';
 
 export async function infoCommand(path: string, session: Session): Promise<ExitCode> {
   const { trace, isWhole } = readTraceFile(path, session);
@@ -24,8 +25,8 @@ export async function diffCommand(
   right: string,
   session: Session,
 ): Promise<ExitCode> {
-  const a = readTraceFile(left, session);
-  const b = readTraceFile(right, session);
+  const a = await readWholeTrace(left, {}, session);
+  const b = await readWholeTrace(right, {}, session);
   for (const { trace } of [a, b]) await learnOlderSecrets(trace);
   session.io.print(diffText(a.trace, b.trace));
   if (!a.isWhole || !b.isWhole) return ExitCode.usage;
@@ -67,8 +68,12 @@ export async function exportCommand(
 ): Promise<ExitCode> {
   const { format, out } = flags;
   const isEventByEvent = EVENT_BY_EVENT.includes(format);
-  refuseLargeFrames(path, isEventByEvent ? 1 : PAGES_KEPT);
-  const { trace, isWhole } = readTraceFile(path, session, undefined, PAGED_FROM_BYTES);
+  const framesKept = isEventByEvent ? 1 : PAGES_KEPT;
+  refuseLargeFrames(path, framesKept);
+  const { trace: stored, isWhole } = readTraceFile(path, session, undefined, PAGED_FROM_BYTES);
+  const whole = format === 'vitest' ? null : await wholeTraceOf(path, stored, flags, session);
+  if (whole !== null) refuseLargeFrames(path, framesKept, whole);
+  const trace = (whole && reopen(whole, PAGED_FROM_BYTES)) ?? stored;
   if (format === 'vitest') await authorizeCode(trace, flags, session);
   if (trace.header.states === false && isEventByEvent) {
     session.io.note(`${path}: this trace has no states; to record them, run its seed with -v\n`);

@@ -1,5 +1,5 @@
 /** Refuses a trace whose frames would exhaust the heap, because V8 would abort the process. */
-import { frameHeads, FrameType } from '../../trace/index.ts';
+import { frameHeads, FrameType, type ByteSource } from '../../trace/index.ts';
 import { onDisk } from '../input/index.ts';
 import { number, UsageError } from '../terminal/index.ts';
 
@@ -7,11 +7,11 @@ import { number, UsageError } from '../terminal/index.ts';
 const GROWTH = 5;
 const MB = 1 << 20;
 
-/** `kept`: how many frames of events the command holds at once. */
-export function refuseLargeFrames(path: string, kept: number): void {
+/** `kept`: how many frames of events the command holds at once. `computed` replaces the file. */
+export function refuseLargeFrames(path: string, kept: number, computed?: ByteSource): void {
   const { getHeapStatistics } = process.getBuiltinModule('node:v8');
   const { heap_size_limit: limit, used_heap_size: used } = getHeapStatistics();
-  const bytes = onDisk(path, (limit - used) / GROWTH);
+  const bytes = computed ?? onDisk(path, (limit - used) / GROWTH);
   if (bytes === null) return;
   const largest = frameHeads(bytes)
     .filter(({ type }) => type === FrameType.events)

@@ -13,7 +13,8 @@ import {
 import { recordWholeRun } from '../../play/index.ts';
 import { minimize } from '../../shrink/index.ts';
 import type { Subject } from '../../load/run/index.ts';
-import { replayPrepared, type Trace } from '../../trace/index.ts';
+import { playWhole, replayPrepared, wholeDifference, wholeRunOf } from '../../trace/index.ts';
+import type { Trace } from '../../trace/index.ts';
 import { ExitCode, Interruption, UsageError } from '../terminal/index.ts';
 import type { Session } from '../terminal/index.ts';
 import { signalsDelivered } from '../../support/io/index.ts';
@@ -74,7 +75,9 @@ async function refreshed(trace: Trace, signal: AbortSignal): Promise<Refreshed> 
   const { seed } = trace.header;
   const subject = await openTrace(trace);
   const { divergence } = replayPrepared(trace, subject.prepare(seed));
-  if (divergence === null) return { outcome: 'same', text: 'the same run', files: null };
+  const whole = divergence === null ? wholeRunOf(trace) : null;
+  const later = whole && wholeDifference(whole, playWhole(whole, subject.prepare(seed)), true);
+  if ((divergence ?? later) === null) return { outcome: 'same', text: 'the same run', files: null };
   const known = knownIn(trace, subject);
   if (known === null) return ranAgain(trace, subject);
   const answer = await recheck(known, () => signal.aborted, { goesPastOthers: true });
@@ -103,6 +106,6 @@ function ranAgain({ header, footer }: Trace, subject: Subject): Refreshed {
   if (violation !== null) {
     return { outcome: 'lost', text: `now violates ${violation.invariant}`, files: null };
   }
-  const text = `run again, hash ${footer?.hash ?? 'missing'} → ${hash}`;
+  const text = `run again, hash ${(footer?.omitted?.whole ?? footer)?.hash ?? 'missing'} → ${hash}`;
   return { outcome: 'refreshed', text, files: artifactsOf(kept, subject) };
 }

@@ -7,7 +7,8 @@ import { embedded, openStore, pageOf } from '../../report/viewer/index.ts';
 import { ExitCode, isFile, quoted, readBytes, UsageError, writeWhole } from '../terminal/index.ts';
 import type { Session } from '../terminal/index.ts';
 import { catalogueOf, replayStory, pageStory } from '../../report/index.ts';
-import { restorer } from './restorer.ts';
+import { wholeRunOf } from '../../trace/index.ts';
+import { restorer, wholeStore } from './restorer.ts';
 import type { ViewFlags } from './flags.ts';
 import { requirePage } from './built-page.ts';
 import { authorizeCode, nearestTraces, readTraceBytes, unusableTrace } from '../input/index.ts';
@@ -52,6 +53,7 @@ export async function viewCommand(
   }
   const source = { replay: replayCommand(paths, session), ...own };
   const story = await storyOf(paths, flags, session, files[0]?.store.bytes);
+  const consent = { ...flags, runsCode: flags.story };
   if (flags.html === undefined) {
     const { serve } = await import('./server.ts');
     const { forksOf } = await import('./forks.ts');
@@ -61,11 +63,16 @@ export async function viewCommand(
       flags,
       session,
     );
-    const restored = restorer(session);
-    for (const { path, store } of files) if (store.header.states === false) restored(path);
+    const restored = restorer(consent, session);
+    for (const { path, store } of files)
+      if (store.header.states === false || wholeRunOf(store) !== null) await restored(path);
     return serve(paths, { ...source, story, forks, restored }, flags, session);
   }
-  const traces = files.map((file) => embedded(file.path, file.store.bytes, file));
+  const traces = [];
+  for (const { path, store: stored, problem } of files) {
+    const store = await wholeStore(path, stored, consent, session);
+    traces.push(embedded(path, store.bytes, { store, problem }));
+  }
   writeWhole(flags.html, 'page', pageOf({ traces, ...source, story: story() }), paths);
   session.io.print(`${flags.html}\n`);
   return ExitCode.ok;
@@ -89,7 +96,8 @@ async function storyOf(
   return () => {
     if (paths.length > 1 || !isFile(path)) return null;
     const content = bytes();
-    const storyData = openStore(content).store?.footer?.story ?? replayStory(content, catalogue);
+    const footer = openStore(content).store?.footer ?? null;
+    const storyData = (wholeRunOf({ footer }) ?? footer)?.story ?? replayStory(content, catalogue);
     return storyData && pageStory(storyData, content);
   };
 }

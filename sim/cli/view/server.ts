@@ -6,6 +6,7 @@ import { pageOf, type PageSource, type SiteFile } from '../../report/viewer/inde
 import { ExitCode, UsageError, type Session } from '../terminal/index.ts';
 import type { ViewFlags } from './flags.ts';
 import type { Forks } from './forks.ts';
+import type { Restored } from './restorer.ts';
 
 const HOST = '127.0.0.1';
 /** The interval at which the files are polled, in milliseconds. */
@@ -14,8 +15,7 @@ const LOOK = 500;
 interface Served extends Omit<PageSource, 'traces' | 'story'> {
   readonly story: () => PageSource['story'];
   readonly forks: Forks | null;
-  /** The bytes to serve in place of a file, if any. */
-  readonly restored: (path: string, around?: number) => Uint8Array | null;
+  readonly restored: Restored;
 }
 
 /** Serves until interrupted. `about` is the viewer's data other than the traces. */
@@ -38,7 +38,7 @@ export function serve(
     if (request.url === '/fork')
       return forks ? void forks.answer(request, response) : refuse(response, 404);
     if (request.url !== '/story')
-      return answer(request, response, paths, source, listeners, restored);
+      return void answer(request, response, paths, source, listeners, restored);
     response.writeHead(200, { 'content-type': 'application/json' });
     response.end(JSON.stringify(story()));
   }).finally(() => {
@@ -96,14 +96,14 @@ function listen(flags: ViewFlags, { io }: Session, reply: Answer): Promise<ExitC
   });
 }
 
-function answer(
+async function answer(
   { url = '/' }: IncomingMessage,
   response: ServerResponse,
   paths: readonly string[],
   source: PageSource,
   listeners: Set<ServerResponse>,
-  restored: Served['restored'],
-): void {
+  restored: Restored,
+): Promise<void> {
   const [path, query = ''] = url.split('?');
   if (path === '/') return sendPage(pageOf(source), response);
   if (path === '/events') {
@@ -117,7 +117,7 @@ function answer(
   const file = number === undefined ? undefined : paths[Number(number)];
   if (file === undefined) return refuse(response, 404);
   const around = /^around=(\d+)$/.exec(query)?.[1];
-  const bytes = restored(file, around === undefined ? undefined : Number(around));
+  const bytes = await restored(file, around === undefined ? undefined : Number(around));
   if (bytes === null) sendFile(file, response);
   else response.writeHead(200, { 'content-type': 'application/octet-stream' }).end(bytes);
 }

@@ -12,7 +12,7 @@ export { catalogueFor, withCluster, withEntry } from './user-modules.ts';
 export { withNodeRulesNow } from './rule-modules.ts';
 export { movedDraft, movedText } from './user-modules.ts';
 export { codeNamedIn, foreignCode, isForeignFile } from './named-code.ts';
-export { outsideProject, rememberChosen } from './named-code.ts';
+export { hasRunHere, outsideProject, rememberChosen, rememberRun } from './named-code.ts';
 export { withStateMachine } from './state-machine/entry.ts';
 export { RAFT_EARLY_WARNINGS } from './own-raft.ts';
 export { learnSecretsOf, replacedInDraft, WITH_TEXT } from './scenario-secrets.ts';

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
-import { filesNamedIn } from '../../scenario/index.ts';
+import { composeIn, filesNamedIn, programsIn } from '../../scenario/index.ts';
 import { leadsOutside, relativePath } from '../../support/io/index.ts';
 import { commandFilesIn } from './compose.ts';
 import { commandsIn } from './named-commands.ts';
@@ -43,9 +43,27 @@ interface Consent {
 
 /** Records what the user has run of their own accord, so that its traces run without a flag. */
 export async function rememberChosen(text: string, file: string): Promise<void> {
-  const all = await outsideCodeIn(text, file);
+  leaveMarks((await outsideCodeIn(text, file)).map(({ mark }) => mark));
+}
+
+/** Records the code of an abridged trace, so that even a command that only shows it may run that. */
+export function rememberRun(text: string, file: string): void {
+  leaveMarks(marksOfRun(text, file));
+}
+
+/** Also true if the scenario names no code. No abridged trace has programs. */
+export function hasRunHere(text: string, file: string): boolean {
+  if (programsIn(text) !== null || composeIn(text, file) !== null) return false;
+  return marksOfRun(text, file).every((mark) => existsSync(mark));
+}
+
+function marksOfRun(text: string, file: string): string[] {
+  return filesNamedIn(text).map((name) => markOf(resolve(dirname(file), name), ' run'));
+}
+
+function leaveMarks(marks: readonly string[]): void {
   try {
-    for (const { mark } of all) {
+    for (const mark of marks) {
       mkdirSync(dirname(mark), { recursive: true });
       writeFileSync(mark, '');
     }

@@ -114,6 +114,8 @@ function escape(text: string): string {
 /** A summary of a trace: its origin, its length and how it ended. */
 export function traceInfo({ header, events, footer, snapshots }: Trace): string {
   const { scenario, engine, format, order, strategy, mutants, nodes, clients } = header;
+  const whole = footer?.omitted?.whole;
+  const ofAll = whole ? ` of ${whole.counters.events}` : '';
   const rows: [string, string][] = [
     ['scenario', `${scenario.file} (${scenario.hash})`],
     ['protocol', header.protocol],
@@ -122,8 +124,8 @@ export function traceInfo({ header, events, footer, snapshots }: Trace): string 
     ['strategy', `${strategy}, ${order}`],
     ['actors', `${nodes.length} nodes, ${clients.length} clients`],
     ['written by', `schism ${engine}, trace format ${format}`],
-    ['events', `${events.length}, ${snapshots.length} snapshots`],
-    ...(footer === null ? lastRows(events) : footerRows(footer)),
+    ['events', `${events.length}${ofAll}, ${snapshots.length} snapshots`],
+    ...(footer === null ? lastRows(events) : footerRows({ ...footer, ...footer.omitted?.whole })),
   ];
   return rows.map(([name, value]) => `${name.padEnd(12)}${printable(value)}\n`).join('');
 }
