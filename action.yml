@@ -1,7 +1,7 @@
 # This action runs the Schism package that your project has installed. Use it after `npm ci`:
 #
 #   - uses: ./node_modules/schism
-#     with: { command: search, strict: true }
+#     with: { scenarios: scenarios }
 #
 # The comment needs `permissions: { contents: read, pull-requests: write }`.
 name: Schism
@@ -17,8 +17,8 @@ inputs:
     description: A folder of past failures to try first; new ones are uploaded with the traces
     default: ''
   command:
-    description: run (each scenario as it is written) or search (with other faults and event orders)
-    default: run
+    description: search (with other faults and event orders) or run (each scenario once, as it is written)
+    default: search
   runs:
     description: The number of runs for each scenario
     default: ''

@@ -12,7 +12,7 @@ import { checksOfFields } from '../../sim/load/registry/own-defaults.ts';
 import type { LoadClass } from '../../sim/classes/index.ts';
 import { invariantsFor } from '../../sim/classes/invariants.ts';
 import { programsEntry, type Cluster } from '../../sim/programs/cluster/entry.ts';
-import { chosenIds, knownInvariants, USUAL_FAULTS } from '../../sim/scenario/index.ts';
+import { chosenIds, knownInvariants, usualKindsOf } from '../../sim/scenario/index.ts';
 import type { ProtocolEntry, Wanted } from '../../sim/scenario/index.ts';
 import { extraFaultNames } from '../../sim/scenario/schema/extra-faults.ts';
 import { programs as programsSchema } from '../../sim/scenario/schema/programs.ts';
@@ -41,7 +41,7 @@ export async function passPage(): Promise<string> {
 /** An untimed run also repeats messages, and delivers them in any order. */
 const OF_PROTOCOLS: readonly string[] = [...ofProtocols, ...ofLinks, 'duplicate', 'reorder'];
 /** A search sets failpoints wherever a model allows `crash`. */
-const OF_PROGRAMS: readonly string[] = [...USUAL_FAULTS, 'failpoint'];
+const OF_PROGRAMS: readonly string[] = [...usualKindsOf(true), 'failpoint'];
 /** The first name is that of the mildest variant, which a swarm draws. */
 const OF_SWARM = ordinaryFaults(3, planParts, 1).map(({ fault }) => modelNamesOf(fault)[0]);
 

@@ -266,6 +266,8 @@ export interface Protocol<
    * state is discarded afterwards.
    */
   onKill?(state: State, effects: Effects<Message, Timer>): void;
+  /** Of programs: the kinds of faults that a search draws if the test states none. */
+  readonly usualFaults?: readonly string[];
   /** Called on SIGTERM. It may `exit` in the grace period, or is killed. Default: ends at once. */
   onStop?(state: State, effects: Effects<Message, Timer>): void;
   /**

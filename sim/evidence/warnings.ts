@@ -1,10 +1,10 @@
 /** What a pass did not test, although the test may well be right as it is. */
-import { countsOf, hasFact, namesIn, NODE_DOWN, recordsIn } from '../engine/index.ts';
+import { hasFact, namesIn, NODE_DOWN, recordsIn } from '../engine/index.ts';
 import { CHECK_CUT, ENDED_EARLY, IDLE_LAG, STALL_EXCUSED } from '../engine/index.ts';
 import type { Tally } from '../engine/index.ts';
 import { IDLE_PROGRESS, isMemberCheck, PROGRESS, PROGRESS_AFTER_LIES } from '../progress/index.ts';
 import { entriesOf, type FaultName } from '../faults/index.ts';
-import { faultModelOf, USUAL_FAULTS, type Scenario } from '../scenario/index.ts';
+import { faultModelOf, type Scenario } from '../scenario/index.ts';
 import { askedChecks, askedDecision, askedFor, askedUnlessUnlucky, type Asked } from './asked.ts';
 import { fewDecisionsGaps } from './class-activity.ts';
 import { backlogWarnings } from './backlog.ts';
@@ -66,7 +66,7 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
     ...progressWarnings(tally),
     ...undecidedWarnings(scenario, tally),
     ...slipGaps(tally),
-    ...connectionWarnings(scenario, tally),
+    ...reconnectWarnings(scenario, tally),
     ...(runsWithoutSaved > 0 && runsWithoutSaved === tally.runs ? [reason('no-saved', {})] : []),
     ...(tally['orders-differ'] ? [reason('order-unstated', {})] : []),
     ...(isEarly ? [reason('exited-before-faults', { programs })] : []),
@@ -135,29 +135,10 @@ export function refusalWarnings(scenario: Scenario | undefined, tally: Readonly<
   ];
 }
 
-/** The most common faults of a service that the default lacks. */
-const NOT_USUAL: readonly FaultName[] = ['kill', 'break'];
-
-function connectionWarnings(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
+function reconnectWarnings(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   const { runs = 0, searched } = tally;
-  if (searched === undefined) return [];
-  if (tally['no-reconnect']) {
-    return tally['has-reconnect']
-      ? []
-      : [reason('no-reconnect', { runs }, featuresOf(scenario, tally))];
-  }
-  const { programs: written, allowed_faults: stated, maelstrom } = scenario;
-  if (written === undefined || stated !== undefined || maelstrom !== undefined) return [];
-  const kinds = NOT_USUAL.filter((kind) => !hasFact(tally, 'fault', kind));
-  if (kinds.length === 0) return [];
-  // A short connection is open at the end of only a few runs.
-  const programs = Object.entries(countsOf(tally, 'connection-unbroken'))
-    .filter(([, count]) => count > runs / 2)
-    .map(([program]) => program);
-  // A default that has `kill` has `break` too, but these programs may have had nothing to break.
-  if (!kinds.includes('kill') && programs.length === 0) return [];
-  const faults = [...USUAL_FAULTS, ...NOT_USUAL];
-  return [reason('connections-unbroken', { kinds, faults, programs })];
+  if (searched === undefined || !tally['no-reconnect'] || tally['has-reconnect']) return [];
+  return [reason('no-reconnect', { runs }, featuresOf(scenario, tally))];
 }
 
 function boundsWarnings(scenario: Scenario, tally: Readonly<Tally>): Reason[] {

@@ -112,7 +112,7 @@ export { maelstromConfig, maelstromServices } from './schema/maelstrom.ts';
 export type { MaelstromConfig, MaelstromOperation } from './schema/maelstrom.ts';
 export { REPLICATING } from './check/state-machine.ts';
 export { awaitedBy, CLIENT, hasPhases, phaseProblems, withClients } from './phases.ts';
-export { USUAL_FAULTS, usualFaultsOf } from './usual-faults.ts';
+export { USUAL_FAULTS, usualFaultsOf, usualKindsOf } from './usual-faults.ts';
 export { searchedModelOf } from './prepare/timeline.ts';
 export { clientCount, setupCommand } from './schema/programs.ts';
 export { SERVICE_CHECKS, serviceChecks, type ServiceCheck } from './schema/programs.ts';

@@ -17,7 +17,7 @@ import { readSource, type Source } from './check/source.ts';
 import { schemaPathOf } from './phases.ts';
 import { migrated, migrationsOf } from './retired.ts';
 import { RULE_KINDS, type RuleKind } from './rules.ts';
-import { programsIn, withPrograms } from './with-programs.ts';
+import { PROGRAMS, programsIn, withPrograms } from './with-programs.ts';
 
 export interface LoadOptions {
   /** The name under which problems are reported. */
@@ -58,7 +58,13 @@ export function checkSource(source: Source, { file, catalogue }: LoadOptions): L
   const retired = migrations.flatMap(({ row: { key, since, statesDefault }, value }) =>
     value === undefined && !statesDefault ? [{ key, since }] : [],
   );
-  const derived = { ...drawn, ...questionIn(data), ...(retired.length > 0 && { retired }) };
+  const kind = catalogue.protocols.get(PROGRAMS)?.nodeKind;
+  const derived = {
+    ...drawn,
+    ...questionIn(data),
+    ...(retired.length > 0 && { retired }),
+    ...(kind?.maySendDatagrams === true && { maySendDatagrams: true as const }),
+  };
   const first = scenarioSchema.safeParse(data);
   if (first.success && isMeaningful(data, first.data, catalogue)) {
     return { ok: true, scenario: { ...first.data, ...derived } };

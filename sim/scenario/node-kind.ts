@@ -53,6 +53,8 @@ export interface NodeKind {
   readonly tally?: (world: World, scenario: Scenario) => (readonly [RunFact, number])[];
   /** They run in the simulated Node.js, so a replay of each shows whether it is deterministic. */
   readonly isCheckedByReplay?: boolean;
+  /** Their code imports `dgram`, or is an executable, which may do anything. */
+  readonly maySendDatagrams?: boolean;
   /** Keeps a result about these nodes on disk, for as long as their code and settings stay. */
   readonly cache?: <Value>(key: unknown) => CachedResult<Value>;
   /** Whether a node in this thread has got a result of `Math` that differs from the host's. */

@@ -5,10 +5,31 @@ import type { StatedFaults } from './fault-model.ts';
 import { hasReplicas, type AdapterWorkload } from './schema/adapter.ts';
 import type { ProgramsConfig } from './schema/programs.ts';
 
-export const USUAL_FAULTS: readonly FaultName[] = ['crash', 'partition', 'pause', 'clock'];
+/** Every system in production meets these. */
+export const USUAL_FAULTS: readonly FaultName[] = [
+  'crash',
+  'kill',
+  'partition',
+  'break',
+  'delay',
+  'pause',
+  'clock',
+];
 
-export function usualFaultsOf(programs: ProgramsConfig, workload?: AdapterWorkload): StatedFaults {
-  if (workload === undefined || !hasReplicas(workload)) return [...USUAL_FAULTS];
+/** On TCP these only delay bytes, or do nothing. */
+const DATAGRAM_FAULTS: readonly FaultName[] = ['loss', 'duplicate', 'reorder'];
+
+export function usualKindsOf(maySendDatagrams: boolean): FaultName[] {
+  return [...USUAL_FAULTS, ...(maySendDatagrams ? DATAGRAM_FAULTS : [])];
+}
+
+export function usualFaultsOf(
+  programs: ProgramsConfig,
+  workload?: AdapterWorkload,
+  maySendDatagrams = false,
+): StatedFaults {
+  if (workload === undefined || !hasReplicas(workload)) return usualKindsOf(maySendDatagrams);
+  const ofDatagrams = maySendDatagrams ? DATAGRAM_FAULTS : [];
   const durable = durableIn(programs, workload);
   // A phone kills an application far more often than it loses power. A wrong clock would blame
   // every library that orders edits by time, and a blackhole every one without a heartbeat.
@@ -20,6 +41,7 @@ export function usualFaultsOf(programs: ProgramsConfig, workload?: AdapterWorklo
     pause: [REPLICA],
     kill: [REPLICA, ...durable],
     ...(durable.length > 0 && { crash: durable }),
+    ...Object.fromEntries(ofDatagrams.map((kind) => [kind, [REPLICA]])),
   };
 }
 

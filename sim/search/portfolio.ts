@@ -85,7 +85,7 @@ function sharesOf(test: Traits): Share[] {
     // It keeps many worlds, and those of a class are too costly to copy.
     share(futures, [ofProtocol && leansOnClocks && !mayLie && !runsClasses && !hasModel, 700]),
     share(outage, [ofProtocol && test.hasTotalOutages && !mayLie, 60]),
-    // Only timed runs give programs clock jumps, disk faults and an end.
+    // Only timed runs give programs clock jumps and an end.
     share(swarm, [ofPrograms, 30], [ofProtocol, 4]),
     share(crashes, [test.assumesSynchrony, 20]),
     share(extraFaults, [test.hasExtraFaults, isUntimed ? 200 : 4]),

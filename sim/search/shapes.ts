@@ -16,6 +16,8 @@ export interface Shape {
   readonly sequel?: 'outage' | 'repeats';
   /** An outage of seconds follows, also under a stated duration. One seed in each dozen has it. */
   readonly hasBriefOutage?: true;
+  /** The instances of a program start one after another. Starting at once has more races. */
+  readonly isStaggered?: true;
   /** How the test's clients call. Default: steadily. */
   readonly load?: 'bursts' | 'one-key' | 'sparse';
 }
@@ -29,20 +31,23 @@ const short = { ...cut, isShort: true } as const;
 const outage = { sequel: 'outage', load: 'sparse' } as const;
 const repeats = { ...cut, sequel: 'repeats' } as const;
 const brief = { hasBriefOutage: true } as const;
+const staggered = { isStaggered: true } as const;
 const oneKey = { load: 'one-key' } as const;
 const bursts = { load: 'bursts' } as const;
 
 /** A sequel costs about six usual runs. Half come early, so that a short search has them too. */
 // prettier-ignore
 const SHAPES: readonly Shape[] = [
-  usual, usual, usual, usual, { ...cut, ...oneKey }, outage,
-  { ...short, ...bursts }, { ...held, ...brief }, repeats, short, { ...held, ...oneKey }, flapping,
+  usual, usual, usual, staggered, { ...cut, ...oneKey }, outage,
+  { ...short, ...bursts }, { ...held, ...brief }, repeats, short, { ...held, ...oneKey },
+  { ...flapping, ...staggered },
 
-  cut, { ...held, ...oneKey }, flapping, held, recovery, outage,
-  { ...short, ...bursts }, { ...held, ...brief }, { ...flapping, ...oneKey }, repeats, held, outage,
+  cut, { ...held, ...oneKey }, flapping, { ...held, ...staggered }, recovery, outage,
+  { ...short, ...bursts }, { ...held, ...brief }, { ...flapping, ...oneKey }, repeats,
+  { ...held, ...staggered }, outage,
 
-  held, recovery, held, flapping, { ...cut, ...oneKey }, held,
-  { ...flapping, ...bursts }, { ...recovery, ...brief }, cut, recovery,
+  held, recovery, held, { ...flapping, ...staggered }, { ...cut, ...oneKey }, held,
+  { ...flapping, ...bursts }, { ...recovery, ...brief }, cut, { ...recovery, ...staggered },
   { ...held, ...oneKey }, outage,
 ];
 

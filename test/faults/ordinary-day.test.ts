@@ -60,6 +60,17 @@ describe('staggered starts', () => {
     expect(await searched(options)).toMatchObject(FAILED);
     expect(await searched({ ...options, machine })).toBe('passed');
   });
+
+  slow('are in some runs of a search, unless the test forbids them', async () => {
+    const options: Parameters<typeof simulate>[0] = {
+      programs: { app: { run: file('named.mjs', app), count: 2 } },
+      always: { same: ({ app: all = [] }) => new Set(all.map(({ name }) => name)).size < 2 },
+      faults: {},
+      runs: 4,
+    };
+    expect(await searched(options)).toMatchObject(FAILED);
+    expect(await searched({ ...options, machine: { staggered_starts: false } })).toBe('passed');
+  });
 });
 
 describe('a restarted process', () => {
@@ -106,7 +117,7 @@ describe('a restarted process', () => {
         fs.writeFileSync('lock', String(me));
         setInterval(() => {}, 500);`;
       const programs = { app: { run: file(name, text) } };
-      return { programs, faults: { kill: true }, machine: { new_pids: true }, runs: 6 };
+      return { programs, faults: { kill: true }, runs: 6 };
     };
     const wrong = locking('same-pid.mjs', 'owner !== me');
     const error = await searched(wrong);

@@ -67,7 +67,7 @@ slow('a refusal that is skipped is no gap', async () => {
 });
 
 slow.each([
-  ['harsh', 'passed'],
+  ['harsh', 'failed'],
   [{ new_pids: false }, 'passed'],
   [{ new_pids: true }, 'failed'],
 ])('a container that relies on its pid, on the machine %j: %s', async (machine, outcome) => {

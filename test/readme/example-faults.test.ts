@@ -1,4 +1,4 @@
-/** Users copy examples, and the default faults of programs lack `kill` and `break`. */
+/** Users copy examples, and a model of their own replaces the default's `kill` and `break`. */
 import { readFileSync } from 'node:fs';
 import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
@@ -12,11 +12,6 @@ import { blocks } from './blocks.ts';
 /** For each reason, the files whose examples may lack one of the two kinds. */
 const exceptions: Readonly<Record<string, readonly string[]>> = {
   'it shows a race that needs no fault': ['docs/find-races-in-your-sql.md'],
-  'its search has both kinds, and late messages and timers, which a model would forbid': [
-    'docs/your-raft.md',
-    'scenarios/programs/expired-lock.yaml',
-    'scenarios/programs/liferaft.yaml',
-  ],
   'it has only the faults of one known failure, or shows the remedy under them': [
     'scenarios/servers/etcd-lock*.yaml',
     'scenarios/servers/etcd-no-fsync.yaml',
@@ -38,14 +33,15 @@ const SCENARIO = /^(?:programs?|compose):/m;
 const CALL = /\bsimulate\(\{/;
 const OPTION = /\bfaults: (\[[^\]]*\]|\{[^}]*\})/;
 
-function hasBothKinds(model: object = {}): boolean {
+function hasBothKinds(model: object | null = null): boolean {
+  if (model === null) return true;
   const kinds = Array.isArray(model) ? model : Object.keys(model);
   return kinds.includes('kill') && kinds.includes('break');
 }
 
 /** False for a text that tests no programs, and for a timeline or schedule, which shows one run. */
 function lacksFaults(text: string): boolean {
-  if (CALL.test(text)) return !hasBothKinds(parse(OPTION.exec(text)?.[1] ?? '[]'));
+  if (CALL.test(text)) return !hasBothKinds(parse(OPTION.exec(text)?.[1] ?? 'null'));
   if (!SCENARIO.test(text)) return false;
   const { faults, allowed_faults: allowed, schedule } = parse(text);
   if (isFaultModel(faults)) return !hasBothKinds(faults);
@@ -59,11 +55,11 @@ function examplesIn(file: string): string[] {
 }
 
 test.each([
-  ['programs: {}', true],
+  ['programs: {}', false],
   ['programs: {}\nfaults: [kill, pause]', true],
   ['programs: {}\nfaults: { kill: [db], break: true }', false],
   ['programs: {}\nfaults: [{ at: 1s, pause: db }]', false],
-  ['simulate({ programs })', true],
+  ['simulate({ programs })', false],
   ["simulate({ programs, faults: ['break'] })", true],
   ["simulate({ programs, faults: ['kill', 'break'] })", false],
 ])('%j lacks faults: %s', (text, expected) => {

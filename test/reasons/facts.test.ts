@@ -17,11 +17,11 @@ test('any text comes back as it was, also through a journal (seed 1)', () => {
     const facts = [
       runFact('unhandled-exception', { program, exception }),
       runFact('unhandled-exception', { exception, program }),
-      runFact('connection-unbroken', program),
+      runFact('report-unread', program),
     ];
     const tally = tallyOf(facts.map(storedFact));
     expect(recordsIn(tally, 'unhandled-exception')).toEqual([{ program, exception, count: 2 }]);
-    expect(namesIn(tally, 'connection-unbroken')).toEqual([program]);
+    expect(namesIn(tally, 'report-unread')).toEqual([program]);
     expect(recordsIn(tally, 'raft-lacks')).toEqual([]);
   });
   fc.assert(property, { seed: 1 });
@@ -36,7 +36,7 @@ const leader = { invariant: 'raft/a', needs: 'leader' } as const;
 test.each([
   ['runs', 'runs'],
   ['fault crash', runFact('fault', 'crash')],
-  ['lacks break leader', runFact('connection-unbroken', 'leader')],
+  ['lacks report leader', runFact('report-unread', 'leader')],
   ['lacks raft/a leader', runFact('raft-lacks', { ...leader, isOptional: false })],
   ['unreached raft/a leader', runFact('raft-lacks', { ...leader, isOptional: true })],
   ['lacks raft term', 'raft-term-lost'],

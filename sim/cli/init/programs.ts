@@ -64,8 +64,6 @@ export function programsExample(runner: TestRunner): Readonly<Record<string, str
           `    shop: ${run('shop')},`,
           '  },',
           "  faults: ['kill', 'partition', 'pause', 'break', 'delay', 'clock', 'error-reply'],",
-          '  // A restart gets another pid. Remove this if your programs run in containers.',
-          '  machine: { new_pids: true },',
           "  recoveryTime: '30s',",
           '  runs: 100,',
           '  strict: true,',

@@ -72,7 +72,6 @@ jobs:
         with: { name: traces, path: out }
       - uses: ./node_modules/schism
         with:
-          command: search
           scenarios: |
             ${scenarios.join('\n            ')}
           runs: 2000

@@ -242,8 +242,6 @@ export interface NamedFacts extends Record<FormerCheckKind, string> {
   'report-unread': string;
   /** This node had just failed when the run ended. */
   'restart-pending': string;
-  /** This program held a connection that no fault could break. */
-  'connection-unbroken': string;
   /** This call is not simulated, and returned an error. */
   'call-refused': string;
   /** This hook into Node's loader was in place, and was not called. */

@@ -44,7 +44,7 @@ export function readInputs(env: Environment): Inputs {
     env[`INPUT_${name.toUpperCase().replaceAll('-', '_')}`]?.trim() ?? '';
   const problems: string[] = [];
 
-  const command = input('command') || 'run';
+  const command = input('command') || 'search';
   if (!COMMANDS.includes(command)) problems.push('the input "command" must be run or search');
 
   const files = linesOf(input('scenarios')).flatMap(filesAt);

@@ -47,7 +47,6 @@ const NAMED: readonly (readonly [string, keyof NamedFacts])[] = [
   ['lacks answer ', 'reads-unfinished'],
   ['lacks report ', 'report-unread'],
   ['lacks restart ', 'restart-pending'],
-  ['lacks break ', 'connection-unbroken'],
   ['lacks call ', 'call-refused'],
   ['lacks proof ', 'raft-suspicion'],
 ];

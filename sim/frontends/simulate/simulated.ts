@@ -39,6 +39,7 @@ import {
 } from '../../load/run/index.ts';
 import { messagesOf, type OpenReason } from '../../reasons/index.ts';
 import { Draft, hasPhases, hint, withAdapterClients, withClients } from '../../scenario/index.ts';
+import { PROGRAMS, usualFaultsOf } from '../../scenario/index.ts';
 import { firstSeedNear } from '../../search/index.ts';
 import { formatDuration } from '../../support/values/index.ts';
 import { pathFrom } from './caller.ts';
@@ -255,6 +256,10 @@ async function scenarioOf(
     sometimes,
     histories: recordedHistory(consistency ?? 'linearizable'),
   };
+  const known = await withCluster(cluster, catalogue, undefined, {
+    adapter_workload: workload,
+  }).catch(refused);
+  const { maySendDatagrams } = known.protocols.get(PROGRAMS)?.nodeKind ?? {};
   const rules = alwaysInvariants(always, []);
   const idOf = (name: string): string => rules.find(({ title }) => title === name)?.id ?? name;
   const timeless = options.independentOfTime.map(idOf);
@@ -272,7 +277,9 @@ async function scenarioOf(
     duration,
     ...(options.hasDefaultDuration && { usual_run: { duration, varies: true } }),
     ...(ends.length > 0 && { checked_until: Object.fromEntries(ends) }),
-    allowed_faults: faults,
+    allowed_faults: options.hasOwnFaults
+      ? faults
+      : usualFaultsOf(programs, workload, maySendDatagrams),
     ...(options.machine !== undefined && { machine: options.machine }),
     ...(options.checks.length > 0 && { checks: options.checks }),
     ...(options.independentOfTime.length > 0 && { independent_of_time: timeless }),
@@ -283,9 +290,6 @@ async function scenarioOf(
     ...(workload && options.strict === false && { strict: false }),
   };
   const draft = movedDraft(Draft.of(scenario), folder, '.');
-  const known = await withCluster(cluster, catalogue, undefined, {
-    adapter_workload: workload,
-  }).catch(refused);
   const read = readSubject(draft, 'scenario.yaml', known);
   // The user has never seen this scenario, so its lines mean nothing to them.
   if (!read.ok) throw invalidOptionsError(read.problems.map(({ message }) => message));

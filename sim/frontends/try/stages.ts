@@ -3,6 +3,7 @@
  * services fail SIGTERM, and a service need not be able to start while its database is down.
  */
 import type { FaultName } from '../../faults/index.ts';
+import { USUAL_FAULTS } from '../../scenario/index.ts';
 import type { Flow } from './flows.ts';
 import type { Load } from './load.ts';
 import type { Project } from './project.ts';
@@ -28,7 +29,9 @@ export function stagesOf({ apps, standIns }: Project, load: Load, runs: number):
   if (fatal !== null) add(1, `survives an unexpected ${request}`, {}, fatal);
   if (dataChecksOf(load).includes('service/no-duplicate'))
     add(1, 'refuses duplicates that come at once');
-  const outages = { kill: others, crash: others, break: others, stall: others, partition: others };
+  // The clock of a dependency is none of the service's business.
+  const kinds = [...USUAL_FAULTS.filter((kind) => kind !== 'clock'), 'stall'];
+  const outages = Object.fromEntries(kinds.map((kind) => [kind, others]));
   if (others.length === 0) add(3, 'survives broken connections', { break: [service] });
   else add(3, `survives failures of ${new Intl.ListFormat('en-GB').format(others)}`, outages);
   add(1, 'survives a restart', { kill: [service] });

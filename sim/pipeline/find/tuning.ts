@@ -5,6 +5,7 @@
  * simulator randomizes its knobs for the same reason (Zhou et al., SIGMOD 2021, §4.2).
  */
 import {
+  CLIENT,
   hasPhases,
   isWritten,
   nodeKindOf,
@@ -21,6 +22,8 @@ import { TUNED_NEEDS } from '../../load/registry/index.ts';
 import { changed, draftOf, perSubject, tryChanged, withFields } from '../../load/run/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 
+type Choice = MachineBehaviour | 'staggered_starts';
+
 const plain: readonly string[] = [];
 
 /** Runs cycle through these tunings. Null means the scenario as written, with its defaults. */
@@ -33,9 +36,10 @@ export function tuned(written: Subject, worldSeed: string): Subject {
     cutsWrites(worldSeed),
     startsSynced(worldSeed),
   );
-  const subject = renumbersRestarts(worldSeed) ? withRenumberedRestarts(chosen) : chosen;
+  const renumbered = renumbersRestarts(worldSeed) ? withRenumberedRestarts(chosen) : chosen;
+  const { load, isStaggered } = shapeOf(worldSeed);
+  const subject = isStaggered ? withStaggeredStarts(renumbered) : renumbered;
   const { client, load: stated } = subject.scenario;
-  const { load } = shapeOf(worldSeed);
   return !client || stated || !load || !variesShape(written) ? subject : withLoad(subject, load);
 }
 
@@ -52,11 +56,22 @@ const withMachineChoices = perSubject((subject, cuts: boolean, isSynced: boolean
   return edits.length === 0 ? subject : withFields(subject, changed(subject, edits));
 });
 
-/** Turns on new ports. A test must ask for `new_pids`, because a container may rely on its pid. */
+/** A service of a Compose file is the first process of its container, and may rely on that pid. */
 const withRenumberedRestarts = perSubject((subject): Subject => {
-  const edits = variesMachine(subject) ? turningOn(subject, ['new_ports']) : [];
-  return edits.length === 0 ? subject : withFields(subject, changed(subject, edits));
+  const isInContainers = subject.scenario.compose !== undefined;
+  return turnedOn(subject, isInContainers ? ['new_ports'] : ['new_ports', 'new_pids']);
 });
+
+const withStaggeredStarts = perSubject((subject): Subject => {
+  const programs = Object.values(subject.scenario.programs ?? {});
+  const hasInstances = programs.some(({ run, count }) => count > 1 && run !== CLIENT);
+  return hasInstances ? turnedOn(subject, ['staggered_starts']) : subject;
+});
+
+function turnedOn(subject: Subject, behaviours: readonly Choice[]): Subject {
+  const edits = variesMachine(subject) ? turningOn(subject, behaviours) : [];
+  return edits.length === 0 ? subject : withFields(subject, changed(subject, edits));
+}
 
 function variesMachine({ scenario }: Subject): boolean {
   // The times of a hand-written timeline or schedule suit the machine as the scenario states it.
@@ -65,7 +80,7 @@ function variesMachine({ scenario }: Subject): boolean {
 }
 
 /** Turns on those of the behaviours about which the scenario says nothing. */
-function turningOn({ scenario }: Subject, behaviours: readonly MachineBehaviour[]): Edit[] {
+function turningOn({ scenario }: Subject, behaviours: readonly Choice[]): Edit[] {
   const { machine = 'harsh' } = scenario;
   const stated = typeof machine === 'string' ? {} : machine;
   const open = behaviours.filter((name) => stated[name] === undefined);

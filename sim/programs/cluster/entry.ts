@@ -9,6 +9,7 @@ import { CLIENT, hostNames, isCommand, isFilePath, PROGRAMS } from '../../scenar
 import type { ComposeConfig, ProgramConfig, ProgramsConfig } from '../../scenario/index.ts';
 import { isServer, isWrittenServer, schemaPathOf, setupProgram } from '../../scenario/index.ts';
 import { supervisorOf, type ProtocolEntry, type SetupProgram } from '../../scenario/index.ts';
+import { usualKindsOf } from '../../scenario/index.ts';
 import type { RuleModules } from '../../rules/index.ts';
 import type { Resolved } from '../compose/index.ts';
 import { operationsEnd, stopsInTime } from './checks/hangs.ts';
@@ -250,11 +251,13 @@ export async function programsEntry(
   const testsExecutable =
     cluster.arrange === undefined &&
     specs.some((spec) => meetsKernel(spec) && programs[spec.program]?.runtime === undefined);
+  const code = specs.flatMap(({ versions }) => versions);
+  const maySendDatagrams = specs.some(meetsKernel) || code.some(({ importsUdp }) => importsUdp);
   const protocol = {
     ...withDescribe(withCoverage(programsProtocol(specs), specs), cluster.describe),
     ...(testsExecutable && { testsExecutable }),
+    usualFaults: usualKindsOf(maySendDatagrams),
   };
-  const code = specs.flatMap(({ versions }) => versions);
   const expectsOperations = code.some(({ isClient }) => isClient);
   const expectsRaft = code.some(({ mayBeRaft }) => mayBeRaft);
   const last = cluster.finally && new FinalCheck(cluster.finally, programs);
@@ -287,7 +290,7 @@ export async function programsEntry(
   return {
     name: PROGRAMS,
     description: 'ordinary programs, each on its own machine',
-    nodeKind: { ...kind, isCheckedByReplay: !allOwnHave(specs, 'checksItself') },
+    nodeKind: { ...kind, maySendDatagrams, isCheckedByReplay: !allOwnHave(specs, 'checksItself') },
     create: () => protocol,
     optionsSchema: z.strictObject({}),
     options: () => ({}),

@@ -5,14 +5,12 @@ import { sourceLineOf } from '../linux/index.ts';
 import { runtime, type ResultCache } from '../node/index.ts';
 import {
   drawMachine,
-  searchedModelOf,
   type NodeKind,
   type ProtocolEntry,
   type Scenario,
 } from '../../scenario/index.ts';
 import { maskSecrets } from '../../support/io/index.ts';
 import { isWrite } from '../wire/index.ts';
-import { placeOf } from './phases/processes.ts';
 import { finishedEarly } from './phases/startup.ts';
 import { programOn, programStates, type ProgramState } from './protocol.ts';
 import { exitCounts } from './servers/exits.ts';
@@ -33,7 +31,6 @@ export function programsKind(
     ...engines.map((engine) => [runFact('engine', engine), 1] as const),
     ...(scenario.client === undefined ? [] : programStates(world).flatMap(clientCounts)),
     ...unansweredCounts(world),
-    ...unbrokenCounts(world, scenario),
     ...exitCounts(world),
     ...programStates(world)
       .flatMap(({ life }) => life.untrapped?.() ?? [])
@@ -95,20 +92,6 @@ function clientCounts({ reports, phase, program }: ProgramState): Count[] {
     if (kind === 'status' || kind === 'unanswered') return [[runFact(kind, text), 1]];
     return kind === 'call' && text === 'returned' ? [['client-returned', 1]] : [];
   });
-}
-
-/** The user's programs that still hold a connection of their own, which no fault may break. */
-function unbrokenCounts(world: World, scenario: Scenario): Count[] {
-  if (world.violation !== null || searchedModelOf(scenario)?.break !== undefined) return [];
-  const holders = programStates(world).filter(
-    ({ life, ended }) =>
-      life.isUserCode &&
-      ended === null &&
-      placeOf(life).spec.role?.ready !== 'client' &&
-      life.streams().some(({ up, isOpening }) => up && isOpening !== true),
-  );
-  const programs = new Set(holders.map(({ program }) => program));
-  return [...programs].map((program): Count => [runFact('connection-unbroken', program), 1]);
 }
 
 /** A younger request was merely in flight when the run ended. */

@@ -63,6 +63,8 @@ export interface Executable extends Pick<ProcessOptions, 'isStandIn'> {
   readonly isClient: boolean;
   /** Likewise, whether it is likely to observe the state of a Raft server. */
   readonly mayBeRaft: boolean;
+  /** Its code imports `dgram`. */
+  readonly importsUdp?: boolean;
   /** What it contains that cannot run in a simulation, each with its place and remedy. */
   readonly obstacles: readonly string[];
   /** Its processes check that they are deterministic, so no run before the first need do it. */

@@ -56,7 +56,7 @@ export async function compileProgram(
 ): Promise<CompiledProgram> {
   const host = await during('preparing the simulated Node.js', getRealm);
   const code = await during(`compiling ${basename(path)}`, () => codeOf(path, host, command));
-  const { main, folders, isClient, mayBeRaft, obstacles } = code;
+  const { main, folders, isClient, mayBeRaft, importsUdp, obstacles } = code;
   const shared: Shared = { sources: code, keeper: null, packages: new Set() };
   const { preloads } = code;
   const program = (from = 0): unknown => {
@@ -76,7 +76,8 @@ export async function compileProgram(
   }
   const name = JSON.stringify([code.file, settings, command]);
   const inputs = { name, readAt: code.readAt, files: () => code.files };
-  return { ...common, realm: host, code, start, inputs, isClient, mayBeRaft, obstacles };
+  const traits = { isClient, mayBeRaft, importsUdp, obstacles };
+  return { ...common, ...traits, realm: host, code, start, inputs };
 }
 
 /** The last process of a command, with those before it. */

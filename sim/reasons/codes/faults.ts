@@ -78,13 +78,6 @@ export const faultRows = {
     grade: 'if-asked',
     isSymptom: true,
   },
-  'connections-unbroken': {
-    message: [
-      'the default faults do not try {kinds};',
-      'to restart processes and reset connections too, write faults: [{faults}]',
-    ],
-    grade: 'note',
-  },
   'no-byzantine-tolerance': {
     message: [
       'the scenario has Byzantine nodes, but none misbehaved:',

@@ -96,7 +96,8 @@ export function searchedModelOf(scenario: Scenario): FaultModel | null {
     return isStated ? model : withOneSidedBreaks(model);
   }
   if (!hasPhases(scenario)) return null;
-  const usual = usualFaultsOf(scenario.programs ?? {}, scenario.adapter_workload);
+  const { programs = {}, adapter_workload: workload, maySendDatagrams } = scenario;
+  const usual = usualFaultsOf(programs, workload, maySendDatagrams);
   return faultModelOf({ ...scenario, allowed_faults: usual });
 }
 

@@ -30,11 +30,12 @@ export const machineBehaviours = {
     description:
       'While a process is down, its ports accept connections and close them, as behind a proxy.',
   },
+  // A search turns it on, as it does `cut_writes`.
   new_pids: {
     share: 0,
     description:
       'A restarted process of the simulated Node.js has another pid, as under systemd or pm2. ' +
-      'By default it has pid 1 again, as in a container.',
+      'Otherwise it has pid 1 again, as in a container. A search tries both, except for Compose.',
   },
   // A search turns it on, as it does `cut_writes`.
   new_ports: {
@@ -113,7 +114,7 @@ export const EVERY_VISIT = 2_000_000_000;
 /** Among the sites of a host, it makes each pause stop all threads, which only shifts timing. */
 export const ALL_THREADS = 4_000_000_000;
 
-/** No run draws these, and no shrink turns them off. */
+/** No single run draws these, and no shrink turns them off. */
 export const fixedSettings = ['host_details', 'staggered_starts'] as const;
 
 const setting = z.union(
@@ -149,8 +150,9 @@ const mapping = z.strictObject({
     .boolean()
     .optional()
     .describe(
-      'true: the instances of a program start 3 ms apart, also after a fault. By default they ' +
-        'start at the same time. Clients, services and Maelstrom nodes are never delayed.',
+      'true: the instances of a program start 3 ms apart, also after a fault. false: they ' +
+        'start at the same time. A search tries both. Clients, services and Maelstrom nodes are ' +
+        'never delayed.',
     ),
   spares_servers: z
     .boolean()

@@ -41,9 +41,17 @@ const LASTING: readonly FaultName[] = [
   'dns',
   'disk',
   'stall',
+  'error-reply',
 ];
-/** A server that these hit answers no caller. */
-const SILENCING: readonly FaultName[] = ['crash', 'kill', 'stop', 'partition', 'pause'];
+/** A server that these hit serves no caller. */
+const SILENCING: readonly FaultName[] = [
+  'crash',
+  'kill',
+  'stop',
+  'partition',
+  'pause',
+  'error-reply',
+];
 /** These end a server's connections, however short they are. */
 const RESETTING: readonly FaultName[] = ['crash', 'kill', 'stop', 'break'];
 /** These can strike only once, or leave nothing for a later one to add to. */
@@ -188,7 +196,11 @@ function outage(
   // The first variant of a partition cuts a node off from all others.
   const who = areServers && kind === 'partition' ? 0 : draw(0x10_0000);
   const draft = { kind, who, atUs, forUs };
-  const drawn = entriesAt(draft, hit, targets, nodes, setting.topology);
+  // A drawn error reply mostly has a count, and would end long before its time.
+  const drawn =
+    kind === 'error-reply'
+      ? [{ atUs, forUs, fault: { kind, nodes: hit } }]
+      : entriesAt(draft, hit, targets, nodes, setting.topology);
   const faults: TimedFault[] = withinLimits(drawn, setting.limits);
   return player.fixed({ faults, durationUs: 1000 * Math.ceil(atUs / 1000) + forUs + calmUs });
 }

@@ -5,6 +5,7 @@
  */
 import { endingIn, faultsToCome, run, timed, type UnderSearch } from '../../engine/index.ts';
 import {
+  modelNamesOf,
   ordinaryFaults,
   Plan,
   planParts,
@@ -42,7 +43,8 @@ export const swarm: SearchStrategy = {
       const isProcess = protocol.onKill !== undefined;
       const seed = context.seedOf(number);
       const { faults, ...ends } = swarmPlan(nodes.length, seed, isByzantine, isProcess);
-      const allowed = world.keepsOrder ? faults.filter(makesNoCopies) : faults;
+      const usual = faults.filter((one) => isAmong(protocol.usualFaults, one));
+      const allowed = world.keepsOrder ? usual.filter(makesNoCopies) : usual;
       const plan = new Plan({ faults: allowed, ...ends });
       plan.begin(world);
       // The plan knows when its faults are over; the search has none of its own.
@@ -64,18 +66,14 @@ export const swarm: SearchStrategy = {
   }),
 };
 
+function isAmong(kinds: readonly string[] | undefined, { fault }: PlannedFault): boolean {
+  return kinds === undefined || modelNamesOf(fault).some((name) => kinds.includes(name));
+}
+
 /** A FIFO link duplicates only what the scenario asks for. `reorder` merely delays there. */
 function makesNoCopies({ fault }: PlannedFault): boolean {
   return fault.kind !== 'duplicate' && fault.kind !== 'replay-old';
 }
-
-/** A crash may leave unsynced files partly written. */
-const tornWrites: PlannedFault = {
-  fault: { kind: 'disk', nodes: ['{any}'], problem: 'torn-write' },
-  perSecondPpm: 1_000_000,
-  leastUs: 1_000_000,
-  mostUs: HEAL_AT_US,
-};
 
 /** Chooses the kinds of faults of a run, and their rates. */
 export function swarmPlan(
@@ -96,6 +94,5 @@ export function swarmPlan(
   const lies = isByzantine ? randomLies(1 + rng.below(SLOWEST)) : [];
   const more = isProcess ? processParts.filter(() => rng.below(PART_ONE_IN) === 0) : [];
   const ends = ordinaryFaults(nodes, more, 1 + rng.below(SLOWEST), limit);
-  const tears = isProcess && parts.includes('disks') ? [tornWrites] : [];
-  return { faults: [...faults, ...cuts, ...lies, ...ends, ...tears], healAtUs: HEAL_AT_US };
+  return { faults: [...faults, ...cuts, ...lies, ...ends], healAtUs: HEAL_AT_US };
 }

@@ -19,6 +19,7 @@ import {
 } from '../../engine/index.ts';
 import {
   isLeaderless,
+  isOnLinks,
   limitsOf,
   pick,
   type Draw,
@@ -265,11 +266,7 @@ function settingOf(context: SearchContext): Setting {
 
 function asynchronousModel({ nodeIds, protocol }: World): FaultModel {
   const isLinked = nodeIds.length > 1;
-  const kinds = [
-    ...ofProtocols,
-    ...(isLinked ? ofLinks : []),
-    ...(protocol.onKill === undefined ? [] : ['kill']),
-    ...(isLinked && protocol.streams !== undefined ? ['break'] : []),
-  ];
+  const usual = (protocol.usualFaults as FaultName[] | undefined) ?? [...ofProtocols, ...ofLinks];
+  const kinds = usual.filter((kind) => isLinked || !isOnLinks(kind));
   return Object.fromEntries(kinds.map((kind) => [kind, nodeIds]));
 }

@@ -62,7 +62,8 @@ beforeAll(async () => {
 afterAll(() => void host.close());
 
 /** Does what a runner does with the first step; returns its log, and the folder to upload. */
-async function job(code: number, given: Record<string, string> = {}) {
+async function job(code: number, more: Record<string, string> = {}) {
+  const given: Record<string, string> = { command: 'run', ...more };
   const [path = ''] = /(?<=uses: )\.\/.*/.exec(blocks('docs/search.md', 'yaml')[0] ?? '') ?? [];
   const { inputs, runs } = parse(project.read(`${path}/action.yml`)) as Action;
   const [step, upload] = runs.steps;
@@ -90,7 +91,8 @@ async function job(code: number, given: Record<string, string> = {}) {
 }
 
 test('scenarios that pass begin no comment', async () => {
-  await job(0);
+  const { log } = await job(0, { command: '', runs: '50' });
+  expect(log).toContain('50 runs');
   expect(project.read('summary.md')).toContain('1 of 1 scenarios passed');
   expect(own()).toEqual([]);
 });

@@ -73,8 +73,7 @@ const rows: Row[] = [
   ['often at a limit', subjects.oftenLimited(0), 'inconclusive limit', END_AT_LIMIT],
   ['often at a limit, and wrong', subjects.oftenLimited(80), 'failed rare/right', END_AT_LIMIT],
 
-  ['the default faults', subjects.program({}), 'passed connections-unbroken',
-    { ...plainRuns('passed'), campaign: null }],
+  ['the default faults', subjects.program({}), 'passed'],
   ['stated faults', subjects.program({ faults: ['kill'] }), 'passed', plainRuns(null)],
 
   ['fails at every restart', subjects.programs(restarting(Infinity)), LOOP, LONG],

@@ -121,7 +121,7 @@ const entryPoints = {
   action: {
     ...SCENARIO_FILES,
     frontend: 'action',
-    test: ({ runs }, options) => ofAction({ command: 'search', runs, jobs: 1, ...options }),
+    test: ({ runs }, options) => ofAction({ runs, jobs: 1, ...options }),
   },
 } satisfies Record<string, EntryPoint>;
 

@@ -79,7 +79,6 @@ export const ofFaults: Advice = {
       { says: ['name the server'], omits: ['more runs'] },
     ),
   ],
-  'connections-unbroken': 'names its cause',
   'no-byzantine-tolerance': [
     fitting('within the tolerance', run(THREE_THAT_LIE), { says: ['beyond_tolerance'] }),
     fitting('beyond the tolerance', run({ ...THREE_THAT_LIE, beyond_tolerance: true }), {

@@ -30,7 +30,6 @@ const crashLoop = restarting(Infinity);
 export const ofPrograms: Examples = {
   'requirement-no-operations': run({ ...APP, consistency_requirement: 'causal' }, app(IDLE)),
   'key-unused': run({ ...APP, retry: { max_attempts: 1 } }, app(IDLE)),
-  'connections-unbroken': search(2, SERVICE, service('response.end();')),
   'fault-kinds-unused': search(2, { ...FOUR, faults: ['break'] }, app(IDLE)),
   'byzantine-not-a-host': run({ ...FOUR, network_assumptions: { byzantine: ['n1'] } }, app(IDLE)),
   'exited-before-faults': run(

@@ -51,6 +51,7 @@ export class Code implements Sources {
   readonly folders: Folders;
   isClient = false;
   mayBeRaft = false;
+  importsUdp = false;
   /** Its named functions get probes, as its error handlers do. */
   countsFunctions = false;
   /** Imports in the program's own files that cannot run in a simulation. */
@@ -113,6 +114,7 @@ export class Code implements Sources {
     const built = await cached(key, () => this.build(starts));
     this.isClient = built.isClient;
     this.mayBeRaft = built.mayBeRaft;
+    this.importsUdp = built.importsUdp;
     this.obstacles = built.obstacles;
     this.bundled = built.bundled;
     for (const [path, text] of built.texts) texts.set(path, text);
@@ -167,6 +169,7 @@ export class Code implements Sources {
     const value = {
       isClient: this.isClient,
       mayBeRaft: this.mayBeRaft,
+      importsUdp: this.importsUdp,
       obstacles: starts.length > 0 ? [] : listObstacles(listed, folders),
       inside: [...inside],
       bundled,
@@ -183,9 +186,10 @@ export class Code implements Sources {
 
   /** Converts a file and all that it imports. Returns the files that have a top-level await. */
   private discover(file: string, external: readonly string[] = []): string[] {
-    const { files, isClient, mayBeRaft } = graphOf(file, this.folders, external);
+    const { files, isClient, mayBeRaft, importsUdp } = graphOf(file, this.folders, external);
     this.isClient ||= isClient;
     this.mayBeRaft ||= mayBeRaft;
+    this.importsUdp ||= importsUdp;
     const fresh = [...files].filter(([path]) => !this.listed.has(path));
     for (const [path, one] of fresh) this.listed.set(path, one);
     const paths = fresh

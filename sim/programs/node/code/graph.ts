@@ -18,6 +18,7 @@ export interface Graph {
   readonly isClient: boolean;
   /** Whether it calls `observe` and has the word `commitIndex`. */
   readonly mayBeRaft: boolean;
+  readonly importsUdp: boolean;
 }
 
 const following = {
@@ -65,7 +66,10 @@ export function graphOf(
     const isClient = printsReports || /function operation\d*\(\.\.\.given/.test(text);
     const mayBeRaft =
       (printsReports || text.includes('schism.program')) && /\bcommitIndex\b/.test(text);
-    return { files, isClient, mayBeRaft };
+    const importsUdp = Object.values(metafile.inputs).some(({ imports }) =>
+      imports.some(({ path }) => path === 'dgram' || path === 'node:dgram'),
+    );
+    return { files, isClient, mayBeRaft, importsUdp };
   } catch (error) {
     const errors = errorsOf(error);
     // Only `esm` has top-level await, and only `cjs` has code that is not strict.
