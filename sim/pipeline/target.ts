@@ -89,7 +89,7 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
     leansOnClocks: driftBoundOf(world) !== null,
     assumesSynchrony: world.protocol.assumesSynchrony === true,
     runsPrograms,
-    runsClasses: world.protocol.isClass === true,
+    isCostlyToCopy: world.protocol.isCostlyToCopy === true,
     hasOnlyCommands:
       world.protocol.isClass === true &&
       world.clients !== null &&
@@ -138,7 +138,7 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
   return {
     makeWorld: (worldSeed, strategy, timeline) =>
       begin(tuned(subject, worldSeed), worldSeed, strategy, timeline).world,
-    scope: scopeOf(subject, { ...suited, ...scope }, about.runsClasses),
+    scope: scopeOf(subject, { ...suited, ...scope }, world.protocol.isClass === true),
     portfolio: portfolioFor(portfolio, { ...about, variesShape: suited.variesShape }),
     probes: [...probesOf(subject, about.hasClients), ...world.invariants.flatMap(probeOfRule)],
     count(ended, tally) {

@@ -40,86 +40,77 @@ export interface Portfolio {
   readonly shares: readonly Share[];
 }
 
+/** A strategy gets this many times its weight in the tests that it was written for. */
+const FAVOUR = 8;
+
 /**
- * Every strategy, with its share of this test's runs. A weight counts runs, so it is low where a
- * run is long. test/bench/README.md names the bug that keeps each strategy.
+ * Every strategy, with its weight and the tests that it suits. A weight counts runs, so it is low
+ * where a run is long. README.md names the bug that keeps each strategy.
  */
 function sharesOf(test: Traits): Share[] {
-  const { faults, mayLie, leansOnClocks, promisesProgress, needsWholePhase, hasClients } = test;
-  const { runsPrograms, runsClasses, runsRaft } = test;
+  const { faults, mayLie, leansOnClocks, promisesProgress, needsWholePhase } = test;
+  const { isCostlyToCopy, hasClients, runsPrograms, runsRaft } = test;
   const hasModel = faults !== undefined;
   const isUntimed = allowsUntimedRuns(test);
-  const ofProtocol = isUntimed && !runsPrograms;
-  const ofPrograms = isUntimed && runsPrograms;
-  // Programs report roles only as a Raft.
-  const showsRoles = ofProtocol || (ofPrograms && (runsRaft || mayLie));
-  const decidesDespiteLies = mayLie && test.toleratesLies && promisesProgress;
+  // A plan fires timers and makes requests by itself, which a process does not allow.
+  const takesPlans = isUntimed && !runsPrograms;
+  const showsRoles = takesPlans || (isUntimed && (runsRaft || mayLie));
   const checksProgress = promisesProgress && (!mayLie || needsWholePhase);
+  const decidesDespiteLies = promisesProgress && mayLie && test.toleratesLies;
   // Only a timed run outlasts faults that a check of progress cannot end.
   const awaitsWholePhase = isUntimed && needsWholePhase && (hasModel || !promisesProgress);
+  // Only timed runs give programs clock jumps and an end.
+  const needsTimedRuns = hasModel || (isUntimed && runsPrograms);
+  const leaderMayFail = isUntimed || (faults?.partition ?? faults?.crash) !== undefined;
+  const keepsWorlds = takesPlans && !isCostlyToCopy;
+  const endsWithReads = isUntimed && !hasModel && test.hasFinalReads;
+  const hasPacedRuns = hasModel && runsPrograms && !runsRaft;
   return [
-    share(phases, [showsRoles, 700]),
-    share(
-      randomWalk,
-      [ofProtocol && test.hasOnlyCommands, 700],
-      [ofPrograms, 260],
-      [ofProtocol, 100],
-    ),
-    share(pct, [ofPrograms, 20]),
-    share(
-      stalls,
-      [showsRoles && checksProgress, 350],
-      [showsRoles && decidesDespiteLies, 100],
-      [ofPrograms && checksProgress, 20],
-    ),
-    share(takeover, [isUntimed && leansOnClocks, 1500], [ofProtocol && test.mayServeStale, 100]),
-    share(
-      attack,
-      [ofProtocol && mayLie, runsClasses ? 1800 : 900],
-      [ofProtocol && test.toleratesLies, 200],
-    ),
-    share(adversary, [ofProtocol && mayLie && !runsClasses, hasClients ? 300 : 900]),
-    share(byzantineProgress, [isUntimed && decidesDespiteLies, 16]),
-    share(turns, [ofProtocol && (mayLie || !runsClasses), hasClients ? 20 : 200]),
-    share(reigns, [ofProtocol && runsClasses && !mayLie, 200]),
-    // It keeps many worlds, and those of a class are too costly to copy.
-    share(futures, [ofProtocol && leansOnClocks && !mayLie && !runsClasses && !hasModel, 700]),
-    share(outage, [ofProtocol && test.hasTotalOutages && !mayLie, 60]),
-    // Only timed runs give programs clock jumps and an end.
-    share(swarm, [ofPrograms, 30], [ofProtocol, 4]),
-    share(crashes, [test.assumesSynchrony, 20]),
-    share(extraFaults, [test.hasExtraFaults, isUntimed ? 200 : 4]),
-    share(aimed, [hasModel, 15], [ofPrograms, 60]),
-    {
-      ...share(
-        timelines,
-        [awaitsWholePhase, 70],
-        [hasModel, 5],
-        [ofPrograms, 20],
-        [ofProtocol && test.isLong, 1],
-      ),
-      ...(isUntimed && !hasModel && test.hasFinalReads && { claims: (seed) => seed % 4 === 0 }),
-    },
-    share(
-      leaderChanges,
-      [runsRaft && (faults?.partition ?? faults?.crash) !== undefined, 10],
-      [runsRaft && ofPrograms, 60],
-    ),
-    {
-      ...share(paced),
-      ...(hasModel &&
-        runsPrograms &&
-        !runsRaft && { claims: (seed) => isPaced(seed, test.variesShape === true) }),
-    },
+    share(phases, 512, showsRoles),
+    share(randomWalk, 64, isUntimed, { favoured: test.hasOnlyCommands }),
+    share(pct, 8, isUntimed && runsPrograms),
+    share(stalls, 64, isUntimed && (checksProgress || decidesDespiteLies), {
+      favoured: showsRoles && checksProgress,
+    }),
+    share(takeover, 96, (takesPlans && test.mayServeStale) || (isUntimed && leansOnClocks), {
+      favoured: leansOnClocks,
+    }),
+    share(attack, 160, takesPlans && (mayLie || test.toleratesLies), { favoured: mayLie }),
+    share(byzantineProgress, 12, isUntimed && decidesDespiteLies),
+    // Without clients, as in a paper's model, runs that do not learn soon repeat each other.
+    share(adversary, 48, keepsWorlds && mayLie, { favoured: !hasClients }),
+    share(turns, 12, keepsWorlds || (takesPlans && mayLie), { favoured: !hasClients }),
+    share(futures, 160, keepsWorlds && leansOnClocks && !mayLie && !hasModel),
+    share(reigns, 192, takesPlans && isCostlyToCopy && !mayLie),
+    share(outage, 64, takesPlans && test.hasTotalOutages && !mayLie),
+    share(swarm, 4, isUntimed),
+    share(crashes, 64, test.assumesSynchrony),
+    share(extraFaults, 16, test.hasExtraFaults, { favoured: isUntimed }),
+    share(aimed, 15, needsTimedRuns),
+    share(timelines, 5, needsTimedRuns || awaitsWholePhase || (isUntimed && test.isLong), {
+      favoured: awaitsWholePhase,
+      claims: endsWithReads && ((seed) => seed % 4 === 0),
+    }),
+    share(leaderChanges, 10, runsRaft && leaderMayFail, { favoured: isUntimed }),
+    share(paced, 0, false, {
+      claims: hasPacedRuns && ((seed) => isPaced(seed, test.variesShape === true)),
+    }),
   ];
 }
 
-/** The weight is that of the first case that holds, or else 0. */
+interface Extras {
+  readonly favoured?: boolean | undefined;
+  readonly claims?: Share['claims'] | false;
+}
+
 function share(
   strategy: SearchStrategy,
-  ...cases: readonly (readonly [holds: boolean | undefined, weight: number])[]
+  weight: number,
+  suits: boolean | undefined,
+  { favoured, claims }: Extras = {},
 ): Share {
-  return { strategy, weight: cases.find(([holds]) => holds)?.[1] ?? 0 };
+  const usual = suits ? weight : 0;
+  return { strategy, weight: favoured ? FAVOUR * usual : usual, ...(claims && { claims }) };
 }
 
 /** All that `--strategy` accepts. */

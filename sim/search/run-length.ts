@@ -51,19 +51,19 @@ export function scaledLength(context: SearchContext, number: number, usual: numb
   return Math.min(events, LONGEST * context.scope.horizon);
 }
 
-/** One run in `factor` learns that many times longer, and so on for some steps. */
-const LEARNING = { factor: 8, steps: 3, stepsIfCostlyToCopy: 2 };
+/** One run in `oneIn` learns `factor` times longer, and so on for some steps. */
+const LEARNING = { oneIn: 4, factor: 8, steps: 3, stepsIfCostlyToCopy: 2 };
 
 /**
  * The budget of a run that learns. Most get `usual`, and a few get long enough to fill a store.
- * Each length gets about the same part of the work, because no test says which it needs.
+ * Those get most of the work, because only they reach what the other strategies miss.
  */
 export function learningTime(context: SearchContext, number: number, usual: number): number {
   const rng = new Rng(context.seedOf(number) + 13);
   const isCostly = context.copy(0, timed).protocol.isCostlyToCopy === true;
   let steps = isCostly ? LEARNING.stepsIfCostlyToCopy : LEARNING.steps;
   let budget = usual;
-  while (steps-- > 0 && rng.below(LEARNING.factor) === 0) budget *= LEARNING.factor;
+  while (steps-- > 0 && rng.below(LEARNING.oneIn) === 0) budget *= LEARNING.factor;
   return budget;
 }
 

@@ -16,8 +16,8 @@ export interface Traits {
   readonly assumesSynchrony?: boolean;
   /** Its nodes are ordinary programs, which read clocks and may be paused. */
   readonly runsPrograms?: boolean;
-  /** Its nodes are classes. */
-  readonly runsClasses?: boolean;
+  /** See `Protocol.isCostlyToCopy`. */
+  readonly isCostlyToCopy?: boolean;
   /** See `Scope.hasOnlyCommands`. */
   readonly hasOnlyCommands?: boolean;
   /** The programs are checked as a Raft, so they report roles and terms. */

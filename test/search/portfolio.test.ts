@@ -20,6 +20,7 @@ const worlds: Traits[] = fc.sample(
     assumesSynchrony: flag,
     runsPrograms: flag,
     runsRaft: flag,
+    isCostlyToCopy: flag,
     hasClients: flag,
     mayServeStale: flag,
     hasTimeline: flag,
