@@ -1,5 +1,5 @@
 /** A server keeps the entries that it knows to be committed. Only its own reports are compared. */
-import type { Finding } from '../../../sim/engine/index.ts';
+import type { Finding, World } from '../../../sim/engine/index.ts';
 import { aboutEntry } from '../facts.ts';
 import { leaderCompleteness } from '../leader-completeness.ts';
 import { isSameData, type Entry } from '../server.ts';
@@ -35,6 +35,7 @@ class CommittedEntryStays implements StepChecker {
     if (previous === undefined || !step.isSameProcess) return null;
     const erasure = earlier ?? erasureBetween(previous, report);
     if (erasure === null || erasure.index <= state.baseIndex) return null;
+    if (erasesOnMessage(previous, step)) return findingOf(erasure, step);
     if (!resemblesRestart(previous, report)) {
       if (state.lastIndex > state.baseIndex) return findingOf(erasure, step);
       // A server that installs a snapshot may report its empty log first.
@@ -68,6 +69,16 @@ function erasureBetween(before: Report, after: Report): Erasure | null {
 function lastCommitted({ state }: Report): number {
   const { log, commitIndex, lastApplied, currentTerm } = state;
   return log.termAt(commitIndex) === currentTerm ? commitIndex : Math.min(commitIndex, lastApplied);
+}
+
+/**
+ * Whether a server has taken back its commit index in answer to another server, and kept its term.
+ * A snapshot lowers no commit index, and a restart is not over within the event of a message.
+ */
+function erasesOnMessage(before: Report, { report, reports, world }: Step): boolean {
+  const isFromServer = reports[(world as World).sender] !== undefined;
+  const hasKeptTerm = report.state.currentTerm >= Math.max(1, before.state.currentTerm);
+  return isFromServer && hasKeptTerm && report.observation.decided < before.observation.decided;
 }
 
 /** A wrapper script, or the program itself, can restart a server without Schism's knowledge. */
