@@ -33,9 +33,9 @@ export function setAside(error: unknown, show?: Show): null {
 }
 
 /** Takes each step of a generator `aside`. */
-export function* stepsAside<Value, Result>(
-  work: Generator<Value, Result, undefined>,
-): Generator<Value, Result | null, unknown> {
+export function* stepsAside<Value, Result>(work: {
+  next(): IteratorResult<Value, Result>;
+}): Generator<Value, Result | null, unknown> {
   for (;;) {
     const step = aside(() => work.next());
     if (step === null) return null;

@@ -31,6 +31,7 @@ export { MOST_PENDING } from './event-queue.ts';
 export { fingerprintText } from './fingerprint.ts';
 export { finish, hashPlain, hex32, mix, mixNumber, mixString } from './hash.ts';
 export { failureId, failureKey, legacyKindOf, withoutValues } from './identity.ts';
+export { showsDefect } from './defects.ts';
 export { isNarrowedFrom, narrowedKey, NO_CATCH, NO_LISTENER } from './identity.ts';
 export { aliasKeysOf, isFormerKey, storedAliases } from './aliases.ts';
 export type { Alias } from './monitor.ts';

@@ -12,42 +12,36 @@ export interface Asked {
 /** With this many runs, it is unlikely that only their seeds are to blame. */
 const MANY_RUNS = 100;
 
-/** The gaps of programs that depend on who asked are only thin evidence. */
-export function askedFor({ programs }: Scenario, items: readonly string[]): Asked {
-  return items.length === 0 || programs !== undefined ? {} : { asked: items };
+export function askedFor(items: readonly string[]): Asked {
+  return items.length === 0 ? {} : { asked: items };
 }
 
 /** Those of these checks that the scenario names, or that the user has written. */
 export function askedChecks(scenario: Scenario, ids: readonly string[]): Asked {
-  const { invariants = [], expect, consistency_requirement: level, protocol } = scenario;
+  const { invariants = [], expect, consistency_requirement: level, protocol, programs } = scenario;
   const named = [
     ...invariants,
+    ...(scenario.checks ?? []).map((name) => `service/${name}`),
     ...(typeof expect === 'string' ? [] : Object.keys(expect)),
     ...(level === undefined || scenario.default_clients === true ? [] : [`history/${level}`]),
   ];
   const isWritten = (id: string): boolean =>
     RULE_KINDS.some((kind) => id.startsWith(`${kind}/`)) ||
-    (!catalogue.protocols.has(protocol) && !isBuiltIn(id));
-  return askedFor(
-    scenario,
-    ids.filter((id) => named.includes(id) || isWritten(id)),
-  );
+    (programs === undefined && !catalogue.protocols.has(protocol) && !isBuiltIn(id));
+  return askedFor(ids.filter((id) => named.includes(id) || isWritten(id)));
 }
 
 /** Without a decision nothing has happened, unless a `schedule` says what is to happen. */
 export function askedDecision(scenario: Scenario, ids: readonly string[]): Asked {
-  return scenario.schedule.length > 0
-    ? askedChecks(scenario, ids)
-    : askedFor(scenario, ['protocol']);
+  return scenario.schedule.length > 0 ? askedChecks(scenario, ids) : askedFor(['protocol']);
 }
 
 /** For what happens with some seeds only. A search has made extra runs before it says so. */
 export function askedUnlessUnlucky(
-  scenario: Scenario,
   { searched, runs = 0 }: Readonly<Tally>,
   items: readonly string[],
 ): Asked {
-  return searched !== undefined || runs >= MANY_RUNS ? askedFor(scenario, items) : {};
+  return searched !== undefined || runs >= MANY_RUNS ? askedFor(items) : {};
 }
 
 /** For checks that `undecided` of the runs have left without an answer. */
@@ -57,5 +51,5 @@ export function askedIfMost(
   ids: readonly string[],
   undecided: number,
 ): Asked {
-  return 2 * undecided > runs && scenario.default_clients !== true ? askedFor(scenario, ids) : {};
+  return 2 * undecided > runs && scenario.default_clients !== true ? askedFor(ids) : {};
 }

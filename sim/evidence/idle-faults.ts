@@ -8,7 +8,7 @@ import { faultOf, faultModelOf, namedKindsOf, scheduledFaults } from '../scenari
 import { faultSubjectOf, type Scenario } from '../scenario/index.ts';
 import { askedFor, askedUnlessUnlucky } from './asked.ts';
 import { featuresOf } from './features.ts';
-import { endsDrift, faultsIn, hitsIn } from './injected.ts';
+import { endsDrift, faultsIn, hitsIn, isFaultless } from './injected.ts';
 
 /** The faults of one kind, or of one problem of a disk, with one result. */
 interface Effect {
@@ -28,6 +28,8 @@ interface Named {
   readonly isLeftOut?: boolean;
   /** No other code tells why it was never injected. */
   readonly isUntold?: boolean;
+  /** That it has hit nothing is not the doing of a seed. */
+  readonly isCertain?: boolean;
 }
 
 export function idleFaultWarnings(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
@@ -36,7 +38,7 @@ export function idleFaultWarnings(scenario: Scenario, tally: Readonly<Tally>): R
   // A single run draws only a few faults, so it need not hit with every kind.
   const judgesDrawn = (tally.runs ?? 0) > 1 || Object.keys(hitsIn(tally)).length === 0;
   const all = [
-    ...ofModel(scenario),
+    ...ofModel(scenario, tally),
     ...(tally.searched === undefined ? [] : ofExtraFaults(scenario)),
     ...ofRandomFaults(scenario),
     ...ofEntries(scenario, tally),
@@ -51,7 +53,8 @@ export function idleFaultWarnings(scenario: Scenario, tally: Readonly<Tally>): R
     if (mayHit && (isToldElsewhere || (named.isDrawn && !judgesDrawn))) continue;
     const { instead, purpose } = substituteFor(named.target, subject);
     const kinds = [named.name];
-    const asked = mayHit ? askedUnlessUnlucky(scenario, tally, kinds) : askedFor(scenario, kinds);
+    const asked =
+      mayHit && named.isCertain !== true ? askedUnlessUnlucky(tally, kinds) : askedFor(kinds);
     const data = { kind: named.name, needs: named.target.needs, instead, ...asked };
     const advice = `${instead.map((kind) => `\`${kind}\``).join(' or ')} ${purpose}`;
     const features = {
@@ -78,7 +81,10 @@ function substituteFor(target: Target, subject: FaultedNodes) {
   return { instead: substitute?.kinds ?? [], purpose: substitute?.purpose ?? '' };
 }
 
-function ofModel(scenario: Scenario): Named[] {
+function ofModel(scenario: Scenario, tally: Readonly<Tally>): Named[] {
+  const { runs = 0, searched } = tally;
+  // A single run injects only a few faults of its model, and a timeline none of them.
+  const drawsAll = searched !== undefined || (runs > 1 && scenario.drawsFaults === true);
   const model = faultModelOf(scenario) ?? {};
   return namedKindsOf(scenario.allowed_faults ?? []).map((name) => ({
     name,
@@ -87,6 +93,8 @@ function ofModel(scenario: Scenario): Named[] {
     isDrawn: true,
     // For programs, a `destroy` may have become a `wipe`.
     isLeftOut: model[name] === undefined && name !== 'destroy',
+    isUntold: drawsAll && model[name] !== undefined,
+    isCertain: isFaultless(tally),
   }));
 }
 
@@ -125,8 +133,10 @@ function ofEntries(scenario: Scenario, tally: Readonly<Tally>): Named[] {
     const problem = fault.kind === 'disk' ? fault.problem : '';
     const name = fault.kind === 'repeat' ? 'duplicate' : problem || fault.kind;
     const covers = (effect: Effect) => effect.kind === fault.kind && effect.problem === problem;
-    const isOfConnections = rowOf(fault.kind)?.appliesTo === 'connection';
-    const hasMissed = isOfConnections && hasFact(tally, 'missed', fault.kind);
-    return [{ name, target: targetOf(fault), covers, isDrawn: false, isUntold: hasMissed }];
+    const { appliesTo } = rowOf(fault.kind) ?? {};
+    const hasMissed = hasFact(tally, 'missed', fault.kind);
+    const isCertain = hasMissed && appliesTo === 'request';
+    const isUntold = isCertain || (hasMissed && appliesTo === 'connection');
+    return [{ name, target: targetOf(fault), covers, isDrawn: false, isUntold, isCertain }];
   });
 }

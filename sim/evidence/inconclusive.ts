@@ -18,9 +18,9 @@ import { requestsText } from './covered.ts';
 import { faultsIn } from './injected.ts';
 import { runsByCheck, untestedIn } from './outcomes.ts';
 import { raftReasons } from './raft-inconclusive.ts';
-import { askedBy, described, reason, type Reason } from '../reasons/index.ts';
+import { described, reason, type Reason } from '../reasons/index.ts';
 import { namedReasons, requirementReasons, serviceReasons } from './untested.ts';
-import { isFaultless, neverObserved, unusedFaultKinds } from './warnings.ts';
+import { neverObserved } from './warnings.ts';
 
 type Check = (scenario: Scenario, tally: Readonly<Tally>) => readonly Reason[];
 
@@ -43,7 +43,6 @@ export function inconclusiveReasons(scenario: Scenario, tally: Readonly<Tally>):
     serviceReasons,
     stateMachine,
     faults,
-    faultKinds,
     byzantineNodes,
     rules,
     hangs,
@@ -162,21 +161,12 @@ const faults: Check = (scenario, tally) => {
     entryAfterEnd: at >= duration || scenario.after_schedule === 'stop',
   };
   if (hasFact(tally, 'missed', fault.kind)) {
-    if (fault.kind === 'error-reply')
-      return [askedBy(reason('no-request-hit', { servers: fault.nodes }, features), fault.kind)];
+    // Its node exists, and `fault-hit-nothing` says what it lacks.
+    if (fault.kind === 'error-reply') return [];
     return [reason('fault-matched-no-node', { entry }, features)];
   }
   if (when === undefined) return [reason('fault-too-late', { entry, atMs: at / 1000 }, features)];
   return [reason('fault-condition-unmet', { entry, when, durationMs }, features)];
-};
-
-const faultKinds: Check = (scenario, tally) => {
-  if (!isFaultless(tally)) return [];
-  const unused = unusedFaultKinds(scenario, tally).map((one) => askedBy(one, 'faults'));
-  const programs = namesIn(tally, 'early');
-  // More runs do not help if the programs that faults could hit have exited.
-  const hasCause = unused.length > 0 && programs.length > 0;
-  return hasCause ? [...unused, reason('exited-before-faults', { programs })] : unused;
 };
 
 const hangs: Check = (scenario, tally) => {

@@ -24,3 +24,11 @@ export function hitsIn(tally: Readonly<Tally>): Record<string, number> {
   const hits = Object.entries(counts).filter(([, count]) => count > 0);
   return Object.fromEntries(hits.toSorted(([a, m], [b, n]) => n - m || (a < b ? -1 : 1)));
 }
+
+/** With some seeds, fewer runs have no fault: a `break` strikes only while a connection is open. */
+const ENOUGH_RUNS = 20;
+
+/** Whether many runs had no fault at all. Which kinds struck otherwise depends on the seed. */
+export function isFaultless(tally: Readonly<Tally>): boolean {
+  return (tally.runs ?? 0) >= ENOUGH_RUNS && Object.keys(faultsIn(tally)).length === 0;
+}

@@ -100,6 +100,6 @@ function truthfulNodes(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   const onlyMarks = scenario.faults.some(
     ({ byzantine, probability }) => byzantine !== undefined && probability === 0,
   );
-  const asked = askedFor(scenario, onlyMarks ? [] : nodes);
+  const asked = askedFor(onlyMarks ? [] : nodes);
   return [reason('no-lie-told', { nodes, ...asked }, featuresOf(scenario, tally))];
 }

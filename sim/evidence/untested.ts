@@ -1,35 +1,42 @@
 /** A check that the scenario asks for, and that no run judged, makes a test inconclusive. */
 import { isEventual, recordsIn } from '../engine/index.ts';
 import type { ServiceLack, Tally } from '../engine/index.ts';
-import type { Scenario } from '../scenario/index.ts';
+import { SERVICE_CHECKS, type Scenario } from '../scenario/index.ts';
 import { described, reason, type Reason } from '../reasons/index.ts';
 import { featuresOf } from './features.ts';
 import { runsByCheck, untestedIn } from './outcomes.ts';
 
-/** By what a service check lacked, the most specific first. */
-const CODES = {
-  'late-answer': 'check-no-answer-after-fault',
-  answer: 'check-no-answer',
-  fault: 'check-no-request-after-fault',
-  stop: 'check-no-stop',
-  request: 'check-no-request',
-} as const satisfies Record<ServiceLack, Reason['code']>;
+/** Why a check of a service had nothing to judge, the most specific first. */
+const LACKS = {
+  'late-answer':
+    'no request succeeded after the last fault; ' +
+    'end every fault early enough for the service to recover before the run ends',
+  answer:
+    'no request was answered, and there was too little time to tell a hang from a slow answer; ' +
+    'raise the duration',
+  fault: 'no request followed a fault; it needs a fault that ends well before the run does',
+  stop: 'no service received SIGTERM; it needs the fault `stop` at a service that is running',
+  request: 'no program received an HTTP request; it needs a client that sends some',
+} as const satisfies Record<ServiceLack, string>;
 
-export function serviceReasons(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
-  return [...new Set(scenario.checks)].flatMap((name) => {
+/** A test that lists every check has picked none, so they need no occasion, only answers. */
+export function serviceReasons({ checks = [] }: Scenario, tally: Readonly<Tally>): Reason[] {
+  const isPicked = SERVICE_CHECKS.some((name) => !checks.includes(name));
+  return [...new Set(checks)].flatMap((name) => {
     const invariant = `service/${name}`;
-    const lacks = recordsIn(tally, 'check-lacks').filter((one) => one.invariant === invariant);
-    const first = Object.entries(CODES).find(([what]) => lacks.some(({ lack }) => lack === what));
+    const lacks = recordsIn(tally, 'check-lacks').filter(
+      (one) => one.invariant === invariant && (isPicked || one.lack.endsWith('answer')),
+    );
+    const first = Object.entries(LACKS).find(([what]) => lacks.some(({ lack }) => lack === what));
     const runs = lacks.reduce((sum, { count }) => sum + count, 0);
     if (first === undefined || runs !== tally.runs) return [];
     // A check that ended early has missed the later requests, so what it lacks is not the cause.
-    if (runsByCheck(tally, 'dropped', 'added-time')[invariant] === runs) {
-      const message =
-        `no run tested ${invariant}, because that check fails without faults too; ` +
-        'fix the failure that the warning shows, or remove the check if the service is right';
-      return [described('named-untested', message, { invariants: [invariant] })];
-    }
-    return [reason(first[1], { invariant }, featuresOf(scenario, tally))];
+    const why =
+      runsByCheck(tally, 'dropped', 'added-time')[invariant] === runs
+        ? 'it fails without faults too; fix that failure, or skip the check if the service is right'
+        : first[1];
+    const data = { invariants: [invariant], lack: first[0] };
+    return [described('named-untested', `no run tested ${invariant}: ${why}`, data)];
   });
 }
 

@@ -40,16 +40,13 @@ export function unusedSettings(scenario: Scenario, tally?: Readonly<Tally>): Rea
     found.push(reason('regions-unused', {}));
   // Next to a problem, the tolerance is a requirement. Elsewhere it only checks the cluster's size.
   if (problem !== undefined && failures > 0 && lacks('nodes', 'liars')) {
-    const asked = askedUnlessUnlucky(scenario, tally ?? {}, ['failure_tolerance']);
+    const asked = askedUnlessUnlucky(tally ?? {}, ['failure_tolerance']);
     found.push(reason('tolerance-unused', { failures, ...asked }, featuresOf(scenario, tally)));
   }
   if (probability > 0 && (cluster.nodes === 1 || lacks('partitions'))) {
     const features = { ...featuresOf(scenario, tally ?? {}), certainPartitions: probability === 1 };
     const keys = ['partition_probability'];
-    const asked =
-      cluster.nodes === 1
-        ? askedFor(scenario, keys)
-        : askedUnlessUnlucky(scenario, tally ?? {}, keys);
+    const asked = cluster.nodes === 1 ? askedFor(keys) : askedUnlessUnlucky(tally ?? {}, keys);
     found.push(reason('partitions-unused', { probability, ...asked }, features));
   }
   if (!['uniform', 'normal'].includes(shape) && spread !== networkAssumptions.parse({}).spread)
@@ -69,7 +66,7 @@ export function unmetNeeds(scenario: Scenario, tally?: Readonly<Tally>): Reason[
       ([key, value]) => `\`${writeInline({ [key]: value })}\``,
     );
     // An option may only describe the system, but a mutant is there to be seen.
-    const asked = askedFor(scenario, name.startsWith('options.') ? [] : [name]);
+    const asked = askedFor(name.startsWith('options.') ? [] : [name]);
     return reason('needs-unmet', { name, keys: texts, ...asked });
   });
 }

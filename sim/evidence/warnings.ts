@@ -3,13 +3,12 @@ import { hasFact, namesIn, NODE_DOWN, recordsIn } from '../engine/index.ts';
 import { CHECK_CUT, ENDED_EARLY, IDLE_LAG, STALL_EXCUSED } from '../engine/index.ts';
 import type { Tally } from '../engine/index.ts';
 import { IDLE_PROGRESS, isMemberCheck, PROGRESS, PROGRESS_AFTER_LIES } from '../progress/index.ts';
-import { entriesOf, type FaultName } from '../faults/index.ts';
-import { faultModelOf, type Scenario } from '../scenario/index.ts';
+import { namedKindsOf, type Scenario } from '../scenario/index.ts';
 import { askedChecks, askedDecision, askedFor, askedUnlessUnlucky, type Asked } from './asked.ts';
 import { fewDecisionsGaps } from './class-activity.ts';
 import { backlogWarnings } from './backlog.ts';
 import { blindCheckGaps } from './blind-checks.ts';
-import { faultsIn, hitsIn } from './injected.ts';
+import { hitsIn } from './injected.ts';
 import { idleFaultWarnings } from './idle-faults.ts';
 import { featuresOf } from './features.ts';
 import { outageExitWarnings } from './outage-exits.ts';
@@ -18,7 +17,7 @@ import { catalogue } from '../load/registry/index.ts';
 import { lieWarnings } from './lies.ts';
 import { inEveryRun, runsByCheck, untestedIn } from './outcomes.ts';
 import { lockWarnings } from './locks.ts';
-import { maelstromWarnings } from './maelstrom.ts';
+import { checksEndedEarly, earlyExits, failedWrites, unsavedEdits } from './program-gaps.ts';
 import { progressWarnings } from './progress.ts';
 import { electionWarnings, raftReasons } from './raft-inconclusive.ts';
 import { reason, rowOf, type Reason } from '../reasons/index.ts';
@@ -50,11 +49,7 @@ export function warningIdOf({ code, data }: Reason): string | null {
 export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   const names = neverObserved(tally).filter((name) => hasFact(tally, 'field-in-code', name));
   const [problem] = namesIn(tally, 'unfit');
-  const [reply] = namesIn(tally, 'malformed');
-  const programs = namesIn(tally, 'early');
   const unread = namesIn(tally, 'report-unread');
-  const runsWithoutSaved = tally['no-saved'] ?? 0;
-  const isEarly = programs.length > 0 && Object.keys(faultsIn(tally)).length > 0;
   return [
     ...unusedSettings(scenario, tally),
     ...unmetNeeds(scenario, tally),
@@ -67,10 +62,10 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
     ...undecidedWarnings(scenario, tally),
     ...slipGaps(tally),
     ...reconnectWarnings(scenario, tally),
-    ...(runsWithoutSaved > 0 && runsWithoutSaved === tally.runs ? [reason('no-saved', {})] : []),
+    ...unsavedEdits(scenario, tally),
     ...(tally['orders-differ'] ? [reason('order-unstated', {})] : []),
-    ...(isEarly ? [reason('exited-before-faults', { programs })] : []),
-    ...(isFaultless(tally) ? [] : unusedFaultKinds(scenario, tally)),
+    ...earlyExits(scenario, tally),
+    ...failedWrites(tally),
     ...idleFaultWarnings(scenario, tally),
     ...(names.length === 0 ? [] : [reason('value-only-in-code', { names })]),
     ...(problem === undefined ? [] : [reason('raft-other-shape', { problem })]),
@@ -83,7 +78,6 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
     ...excusedVotes(scenario, tally),
     ...lockWarnings(tally),
     ...outageExitWarnings(tally),
-    ...(reply === undefined ? [] : [reason('malformed-reply', { reply })]),
     ...recordsIn(tally, 'no-traps').map(({ file, why }) => reason('no-traps', { file, why })),
     ...raftReasons(scenario, tally, { isOptional: true }),
     ...electionWarnings(scenario, tally),
@@ -93,14 +87,14 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
       reason('symbol-not-compared', { values, field }),
     ),
     ...lieWarnings(scenario, tally),
-    ...maelstromWarnings(scenario, tally),
+    ...(tally['unanswered-after-fault'] && !tally['answered-after-fault']
+      ? [reason('unanswered-after-fault', {})]
+      : []),
     ...backlogWarnings(tally),
     ...blindCheckGaps(tally),
     ...slowPackageWarnings(tally),
     ...undecidedRestarts(scenario, tally),
-    ...Object.entries(runsByCheck(tally, 'dropped', 'added-time')).map(([invariant, runs]) =>
-      reason('check-ended-early', { invariant, runs }),
-    ),
+    ...checksEndedEarly(scenario, tally),
     ...(scenario.expect === 'standstill'
       ? []
       : [...historyGaps(scenario, tally), ...protocolGaps(scenario, tally)]),
@@ -138,7 +132,9 @@ export function refusalWarnings(scenario: Scenario | undefined, tally: Readonly<
 function reconnectWarnings(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   const { runs = 0, searched } = tally;
   if (searched === undefined || !tally['no-reconnect'] || tally['has-reconnect']) return [];
-  return [reason('no-reconnect', { runs }, featuresOf(scenario, tally))];
+  const isNamed = namedKindsOf(scenario.allowed_faults ?? []).includes('break');
+  const data = { runs, ...askedFor(isNamed ? ['break'] : []) };
+  return [reason('no-reconnect', data, featuresOf(scenario, tally))];
 }
 
 function boundsWarnings(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
@@ -166,21 +162,24 @@ function historyGaps(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   if (!isTest) return [];
   const hasRead = tally['has-read'] || tally['has-read-after-fault'];
   const features = featuresOf(scenario, tally);
-  const asked = askedReads(scenario, features.generatedReads && !tally['has-unchecked-read']);
+  // A program records its operations in order to have them checked.
+  const expectsReads = features.generatedReads || features.programs;
+  const asked = askedReads(scenario, expectsReads && !tally['has-unchecked-read']);
   if (tally['has-history'] && !hasRead) return [reason('history-no-read', { ...asked }, features)];
   if (tally['no-read-of-write'] && !tally['has-read-of-write']) {
     return [reason('history-writes-unread', { ...asked }, features)];
   }
   if (!hasRead || tally['has-read-after-fault']) return [];
   const hasFaults = Object.keys(hitsIn(tally)).some((kind) => kind !== 'lie');
-  return hasFaults ? [reason('history-no-read-after-fault', {}, features)] : [];
+  const data = features.programs ? askedUnlessUnlucky(tally, ['faults']) : {};
+  return hasFaults ? [reason('history-no-read-after-fault', { ...data }, features)] : [];
 }
 
 /** Without reads that it can check, the default check of a history only lacks a subject. */
 function askedReads(scenario: Scenario, hasReads: boolean): Asked {
   if (catalogue.protocols.has(scenario.protocol)) return {};
   const isRequired = scenario.consistency_requirement !== undefined;
-  return askedFor(scenario, hasReads || isRequired ? ['workload'] : []);
+  return askedFor(hasReads || isRequired ? ['workload'] : []);
 }
 
 function livenessUntested(
@@ -232,32 +231,4 @@ function protocolGaps(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
 /** The `program.field` names that rules read and that no run had. */
 export function neverObserved(tally: Readonly<Tally>): string[] {
   return namesIn(tally, 'read').filter((name) => !hasFact(tally, 'field-observed', name));
-}
-
-/** With some seeds, fewer runs have no fault: a `break` strikes only while a connection is open. */
-const ENOUGH_RUNS = 20;
-
-/** Whether many runs had no fault at all. Which kinds struck otherwise depends on the seed. */
-export function isFaultless(tally: Readonly<Tally>): boolean {
-  return (tally.runs ?? 0) >= ENOUGH_RUNS && Object.keys(faultsIn(tally)).length === 0;
-}
-
-/** A single run injects only a few faults of its model, so it need not cover every kind. */
-export function unusedFaultKinds(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
-  const { runs = 0, searched } = tally;
-  if (runs <= 1 || (searched === undefined && scenario.drawsFaults !== true)) return [];
-  const absent = Object.entries(faultModelOf(scenario) ?? {}).filter(([kind, targets]) => {
-    const draft = { kind: kind as FaultName, who: 0, atUs: 1_000_000, forUs: 1_000_000 };
-    const entries = entriesOf(draft, targets, targets);
-    return entries.some(({ fault }) => !hasFact(tally, 'fault', fault.kind));
-  });
-  const { 'error-reply': servers, ...others } = Object.fromEntries(absent);
-  const kinds = Object.keys(others);
-  const asked = askedUnlessUnlucky(scenario, tally, kinds);
-  return [
-    ...(kinds.length === 0 ? [] : [reason('fault-kinds-unused', { runs, kinds, ...asked })]),
-    ...(servers === undefined
-      ? []
-      : [reason('no-request-hit', { servers }, featuresOf(scenario, tally))]),
-  ];
 }

@@ -30,7 +30,7 @@ export function withAdapter(data: Data): Data {
   const isMapping = typeof workload === 'object' && workload !== null;
   if (!isMapping || !('adapter' in workload || 'kind' in workload)) return data;
   coerceSpelling(adapterWorkload, workload);
-  const moved = { strict: true, quiet: '1s', ...rest, [ADAPTER_WORKLOAD]: workload };
+  const moved = { quiet: '1s', ...rest, [ADAPTER_WORKLOAD]: workload };
   const config = adapterWorkload.safeParse(workload).data;
   const programs = programsSchema.safeParse(data['programs']).data;
   if (config === undefined || programs === undefined) return moved;

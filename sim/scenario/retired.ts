@@ -32,6 +32,7 @@ export const RETIRED_KEYS: readonly RetiredKey[] = [
   },
   { since: '0.15.0', key: 'disk.grouped_writes' },
   { since: '0.15.0', key: 'disk.mixed_states' },
+  { since: '0.15.0', key: 'maelstrom.mistyped_flags' },
   { since: '0.15.0', key: 'machine.early_deadlines' },
   { since: '0.15.0', key: 'machine.ignored_nulls' },
   { since: '0.15.0', key: 'machine.inexact_maelstrom' },

@@ -1,4 +1,4 @@
-/** Nodes with the habits of other languages get the verdict that Maelstrom gives them. */
+/** Nodes with the habits of other languages get Maelstrom's verdict, unless a reply is malformed. */
 import { expect } from 'vitest';
 import { maelstrom, nodeWith } from './harness.ts';
 import { slow } from '../helpers/slow.ts';
@@ -48,8 +48,8 @@ const cases: [name: string, flags: string, code: string, exit: number, text: str
     'omitted-if-empty',
     `${broadcast} --time-limit 20`,
     first + single('(all.length ? { messages: all } : {})'),
-    0,
-    '.malformed-reply.msgpack',
+    1,
+    'malformed at "messages"',
   ],
   ['repeats-elements', broadcast, single('{ messages: [...all, ...all] }'), 0, '--test-count 100'],
   ['starts-at-0', 'txn-rw-register --node-count 1', registers(0), 0, '20 ok'],
@@ -101,6 +101,11 @@ slow.each(cases)('%s', async (name, flags, code, exit, text) => {
   const result = await maelstrom(nodeWith(name, code, start), `--time-limit 2 -w ${flags}`);
   expect([result.code, result.out + result.err]).toEqual([exit, expect.stringContaining(text)]);
   if (name === 'nil-slice') expect(result.out + result.err).not.toContain('malformed');
+});
+
+slow('a flag with a wrong dash is refused', async () => {
+  const { code, err } = await maelstrom(nodeWith('dash', echo), '-w echo –-nemesis partition');
+  expect([code, err]).toEqual([2, expect.stringContaining('–-nemesis has a wrong dash')]);
 });
 
 slow('messages are counted until the last reply', async () => {

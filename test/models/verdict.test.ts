@@ -30,7 +30,7 @@ const tallies = {
   none: {},
   whole: { runs: 2 },
   'all cut short': { runs: 2, cut: 2 },
-  'with a gap': { runs: 2, 'malformed reply': 1 },
+  'with a gap': { runs: 2, 'unfit field': 1 },
   'with remarks': { runs: 2, 'call-refused fork': 1, 'raft-suspicion entry-lost': 1 },
 } satisfies Record<string, Tally>;
 const kindsOfRuns = Object.keys(tallies) as (keyof typeof tallies)[];
@@ -51,7 +51,7 @@ function assertVerdict(verdict: Verdict, facts: Facts): void {
   const hasFinished = violations.length === 0 && !lacksViolation && !isInterrupted;
   const noted = [...facts.warnings];
   if (runs === 'with remarks') noted.push(...remarks);
-  if (runs === 'with a gap' && hasFinished) noted.push('malformed-reply');
+  if (runs === 'with a gap' && hasFinished) noted.push('raft-other-shape');
   const advice = noted.filter((code) => !facts.isStrict || remarks.includes(code));
   const gaps = noted.filter((code) => !advice.includes(code));
   const against = [...facts.reasons, ...untested(facts), ...gaps];
@@ -141,7 +141,7 @@ property('a search hands on all its evidence', { runs: 400, reaches: outcomes },
   totals.undecided = reasonsOf(sometimes('history-undecided'));
   totals.warnings = reasonsOf(sometimes('history-no-read'));
   const isInterrupted = trial.oneIn(5);
-  const [untestedCodes, thinCodes] = [sometimes('storm'), sometimes('report-unread')];
+  const [untestedCodes, thinCodes] = [sometimes('storm'), sometimes('request-abandoned')];
   const searched = {
     totals,
     saved: failures[0] ?? null,
@@ -154,17 +154,18 @@ property('a search hands on all its evidence', { runs: 400, reaches: outcomes },
       { kind: 'option' },
       { kind: 'timeout' },
     ]) as TimeLimit | null,
-    requireAllRuns: trial.oneIn(4),
+    options: { requireAllRuns: trial.oneIn(4), ...(trial.oneIn(2) && { runs: 4 }) },
     ...(isInterrupted && { isInterrupted }),
   };
 
   const reasons = [...totals.undecided.map(({ code }) => code), ...untestedCodes];
   const warnings = [...totals.warnings.map(({ code }) => code), ...thinCodes];
   if (searched.cut !== null && !isInterrupted) {
-    const needsAllRuns = searched.requireAllRuns;
+    const { requireAllRuns, runs: stated } = searched.options;
     const isUsersLimit = searched.limit !== null && searched.limit.kind !== 'timeout';
-    (needsAllRuns ? reasons : warnings).push('search-cut');
-    if (!needsAllRuns && isUsersLimit && totals.runs === 1) reasons.push('one-run');
+    // One run is under half of the stated runs, and two are not.
+    const isTooShort = totals.runs === 1 && (isUsersLimit || stated !== undefined);
+    (requireAllRuns || isTooShort ? reasons : warnings).push('search-cut');
   }
   const verdict = searchVerdict({ subject, seed: '1' }, searched);
   const flags = { wantsViolation, isComplete: false, isInterrupted, isStrict };

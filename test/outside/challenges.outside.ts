@@ -32,16 +32,14 @@ test.each([
     `${txn(2, 'read-uncommitted')} --availability total --nemesis partition`,
     20_000,
   ],
-  // As published, with a dash that is no hyphen.
-  ['6c', `${txn(2, 'read-committed')} --availability total –-nemesis partition`, 20_000],
-])('challenge %s', async (name, flags, requests) => {
+  ['6c', `${txn(2, 'read-committed')} --availability total --nemesis partition`, 20_000],
+])('challenge %s', async (_, flags, requests) => {
   const own = ['--bin', nodeFile('challenges'), '--seed', '1', '--json', '-o', folder];
   // Thousands of requests take seconds, so only the soak makes them all.
   const share = requests > 200 ? amount(0.05, 1) : 1;
   const timed = flags.replace(/(?<=--time-limit )\d+/, (limit) => String(share * Number(limit)));
   const { code, out } = await cli(['maelstrom', 'test', ...own, ...timed.split(' ')]);
-  const { valid, statistics, verdict } = JSON.parse(out);
+  const { valid, statistics } = JSON.parse(out);
   expect([code, valid]).toEqual([0, true]);
   expect(statistics.operations.ok).toBeGreaterThan(0.99 * share * requests);
-  expect(JSON.stringify(verdict).includes('flag-mistyped')).toBe(name === '6c');
 });

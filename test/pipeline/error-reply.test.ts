@@ -62,7 +62,10 @@ slow('a retry after 502 or 504 pays twice, and one after 429 or 503 does not', a
 
 slow('a test in which no request can be hit has a gap', async () => {
   const { verdict } = await pay('', { 'error-reply': ['shop'], pause: true });
-  expect(verdict).toMatchObject({ outcome: 'inconclusive', reasons: [{ code: 'no-request-hit' }] });
+  expect(verdict).toMatchObject({
+    outcome: 'inconclusive',
+    reasons: [{ code: 'fault-hit-nothing' }],
+  });
 });
 
 const slowBank = file(

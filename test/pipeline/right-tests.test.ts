@@ -47,10 +47,8 @@ slow.each([
   ['a read that always fails', writing('SET a 1', 'LLEN a'), 'write-invalid'],
   ['a poison message', writing('INCRBY a many'), 'write-invalid'],
   ['a poison key', writing('LPUSH b 1', 'SET a 1', 'LPUSH a 1'), 'write-invalid'],
-])('%s is a gap', async (_, { fields, files }, code) => {
-  const under = (strict: unknown) => inNewFolder(run({ ...fields, strict }, files));
-  expect(await under(false)).toMatchObject({ outcome: 'passed', warnings: [{ code }] });
-  expect(brief(await under(true))).toBe(`inconclusive ${code}`);
+])('%s is inconclusive', async (_, { fields, files }, code) => {
+  expect(brief(await inNewFolder(run(fields, files)))).toBe(`inconclusive ${code}`);
 });
 
 slow.each([
@@ -77,7 +75,7 @@ slow.each([
 });
 
 slow.each([
-  ['--strict', 'inconclusive guesses-unserved'],
+  ['--max-failures 1', 'inconclusive guesses-unserved'],
   ['--strict /health', 'passed'],
 ])('try %s on a worker that mentions a path of another service: %s', async (words, expected) => {
   const verdict = await inNewFolder(() => {

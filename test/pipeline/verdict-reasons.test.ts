@@ -27,6 +27,7 @@ const late = runFact('listens-late', { program: 'web', port: 80 });
 const leaderless = runFact('raft-lacks', { invariant: 'a', needs: 'leader', isOptional: true });
 const failedPut = (error: string) => runFact('request-failed', { type: 'put', error });
 const lacking = (lack: ServiceLack) => runFact('check-lacks', { ...check, lack });
+const untested = (lack: ServiceLack) => ({ 'named-untested': { invariants: ['service/a'], lack } });
 const untrapped = (why: string) => runFact('no-traps', { file: 'a', why });
 const oldName = 'the programs of a.ts (its rules are judged by the test only)';
 
@@ -95,18 +96,6 @@ const reasons: Group[] = [
     [{}, { 'no-random-fault': { durationMs } }],
     [{ 'fault crash': 1 }, {}],
   ]],
-  [{ allowed_faults: ['crash'] }, [
-    [{ runs: 20, searched: 20 }, {
-      'fault-kinds-unused': { runs: 20, kinds: ['crash'], asked: ['faults'] },
-    }],
-    [{ runs: 20, searched: 20, 'early web': 20 }, {
-      'fault-kinds-unused': { runs: 20, kinds: ['crash'], asked: ['faults'] },
-      'exited-before-faults': { programs: ['web'] },
-    }],
-    [{ runs: 19, searched: 19 }, {}],
-    [{ runs: 20, searched: 20, 'fault pause': 1 }, {}],
-    [{ runs: 20 }, {}],
-  ]],
   [{ ...byzantine, cluster_config: { nodes: 4 } }, [
     [{}, { 'no-byzantine-fault': {} }],
     [{ lied: 1 }, {}],
@@ -114,11 +103,11 @@ const reasons: Group[] = [
   [{ ...byzantine, ...oneNode }, [[{}, { 'no-byzantine-tolerance': { nodes: 1 } }]]],
   [{ checks: ['a', 'a'] }, [
     [{ [lacking('answer')]: 1 }, {}],
-    [{ [lacking('request')]: 1, [lacking('answer')]: 1 }, { 'check-no-answer': check }],
-    [{ [lacking('late-answer')]: 2 }, { 'check-no-answer-after-fault': check }],
-    [{ [lacking('fault')]: 2 }, { 'check-no-request-after-fault': check }],
-    [{ [lacking('stop')]: 2 }, { 'check-no-stop': check }],
-    [{ [lacking('request')]: 2 }, { 'check-no-request': check }],
+    [{ [lacking('request')]: 1, [lacking('answer')]: 1 }, untested('answer')],
+    [{ [lacking('late-answer')]: 2 }, untested('late-answer')],
+    [{ [lacking('fault')]: 2 }, untested('fault')],
+    [{ [lacking('stop')]: 2 }, untested('stop')],
+    [{ [lacking('request')]: 2 }, untested('request')],
   ]],
   [{ invariants: ['a/b', 'a/liveness'], expect: { 'a/c': 'holds' } }, [
     [{ 'open a/b': 2, 'open a/c': 2 }, { 'named-untested': { invariants: ['a/b', 'a/c'] } }],
@@ -157,11 +146,11 @@ const warnings: Group[] = [
   [{}, [
     [{ 'early web': 1, 'read a': 1, 'has-history': 1, ...refused }, {}],
     [{ 'no-quiet-phase a': 1, 'not-exercised a': 1, 'fault crash': 1 }, {}],
-    [{ 'early web': 1, 'fault crash': 1 }, { 'exited-before-faults': { programs: ['web'] } }],
+    [{ 'early web': 1, 'fault crash': 1 },
+      { 'exited-before-faults': { programs: ['web'], asked: ['web'] } }],
     [{ 'read a': 1, 'field-in-code a': 1 }, { 'value-only-in-code': { names: ['a'] } }],
     [{ 'unfit a': 1 }, { 'raft-other-shape': { problem: 'a' } }],
     [{ 'raft-term-lost': 1 }, { 'raft-term-lost': {} }],
-    [{ 'malformed a': 1 }, { 'malformed-reply': { reply: 'a' } }],
     [{ [untrapped('stripped')]: 1 }, { 'no-traps': { file: 'a', why: 'stripped' } }],
     [{ [untrapped('self-modifying')]: 1 }, { 'no-traps': { file: 'a', why: 'self-modifying' } }],
     [{ 'no-saved': 2 }, { 'no-saved': {} }],
@@ -198,9 +187,15 @@ const warnings: Group[] = [
     [{ ...read, 'fault crash': 1, 'has-read-after-fault': 1 }, {}],
   ]],
   [{ allowed_faults: ['crash', 'pause'], drawsFaults: true }, [
-    [{ 'fault crash': 1 }, { 'fault-kinds-unused': { runs: 2, kinds: ['pause'] } }],
+    [{ 'fault crash': 1 }, { 'fault-hit-nothing': /^the fault pause/ }],
     [{ 'fault crash': 1, 'fault pause': 1 }, {}],
     [{ runs: 1 }, {}],
+  ]],
+  [{ allowed_faults: ['crash'] }, [
+    [{ runs: 20, searched: 20, 'early web': 20 }, {
+      'exited-before-faults': /^web had exited/,
+      'fault-hit-nothing': expect.objectContaining({ kind: 'crash', asked: ['crash'] }),
+    }],
     [{ runs: 20 }, {}],
   ]],
 ];

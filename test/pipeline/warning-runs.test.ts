@@ -94,7 +94,8 @@ slow('each exception has its own run, also if it is rare', async () => {
 });
 
 slow('the run of a warning can be shrunk, and checks a fix', async () => {
-  const code = `process.on('uncaughtException', () => {}); setTimeout(() => null.term, 10);`;
+  const code = `process.on('uncaughtException', () => {});
+    setTimeout(() => { throw new Error('reset') }, 10);`;
   const { warnings } = await verdictIn(folder, app('fixed.mjs', code));
   const trace = String(warnings?.[0]?.data['trace']);
   expect((await cli(['shrink', trace, '-j1', '--out', out])).out).toContain('Shrunk');
@@ -111,10 +112,10 @@ slow('a search removes the faults that a warning does not need', async () => {
   const code = `import fs from 'node:fs';
     process.on('uncaughtException', () => {});
     fs.appendFileSync('starts', '+');
-    setTimeout(() => fs.readFileSync('starts').length > 1 && null.term, 3000);`;
+    setTimeout(() => fs.readFileSync('starts').length > 1 && fs.statSync('gone'), 3000);`;
   const scenario = { ...app('restarts.mjs', code), faults: ['kill', 'pause'], duration: '6s' };
   const verdict = await verdictIn(folder, scenario, 10);
-  expect(await examplesIn(verdict)).toContain('TypeError');
+  expect(await examplesIn(verdict)).toContain('ENOENT');
   const path = verdict.warnings?.find(({ data }) => 'trace' in data)?.data['trace'];
   const { text = '' } = readTrace(readFileSync(String(path))).trace?.header.scenario ?? {};
   expect(parse(text).faults).toHaveLength(1);

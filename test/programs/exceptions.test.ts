@@ -1,4 +1,4 @@
-/** An exception that a process survives is a warning, or a violation if the scenario asks. */
+/** An exception that a process survives is a violation if it shows a defect, and else a warning. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
@@ -18,14 +18,21 @@ function verdictFor(code: string, more: object = {}): ReturnType<typeof verdictI
   return verdictIn(folder, { programs: { app: { run } }, faults: {}, duration: '1s', ...more });
 }
 
-const throws = "process.on('uncaughtException', () => {}); setTimeout(() => null.term, 10);";
-const rejects =
-  "process.on('unhandledRejection', () => {}); setTimeout(async () => null.term, 10);";
+const reset = "() => { throw new Error('read ECONNRESET'); }";
+const throws = `process.on('uncaughtException', () => {}); setTimeout(${reset}, 10);`;
+const rejects = `process.on('unhandledRejection', () => {}); setTimeout(async ${reset}, 10);`;
+const defect = "process.on('uncaughtException', () => {}); setTimeout(() => null.term, 10);";
+const thread = (error: string) =>
+  `['Exception in thread serve:', '  File "a.py", line 1, in serve', '${error}']
+    .forEach((line) => console.error(line));`;
 
 slow.each([
   ['passed (unhandled-exception)', throws, { strict: true }],
   ['passed (unhandled-exception)', rejects, {}],
-  ['passed', throws, { skip: [ID] }],
+  [`failed ${ID}`, defect, {}],
+  [`failed ${ID}`, thread('KeyError: 7'), {}],
+  ['passed (unhandled-exception)', thread('BrokenPipeError: 32'), {}],
+  ['passed', defect, { skip: [ID] }],
   [`failed ${ID}`, throws, { invariants: [ID] }],
   ['passed', 'try { null.term } catch (error) { console.error(error) }', { invariants: [ID] }],
   ['failed programs/no-uncaught-error', 'setTimeout(() => null.term, 10);', {}],

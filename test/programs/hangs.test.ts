@@ -16,6 +16,8 @@ const calling = (type: string, ms: number) => `
   import { operation } from '${observe}';
   setInterval(() => {}, 1000);
   await operation('${type}', 'x', () => new Promise((done) => setTimeout(done, ${ms}, null)));`;
+const writing = `await operation('write', 'x', 1, async () => {});
+  await operation('read', 'x', async () => 1);`;
 const long = { duration: '30s' };
 
 test('an operation that never ends is named', async () => {
@@ -55,9 +57,8 @@ function searched(name: string, text: string, more = {}) {
 
 slow('a search extends a short run until an open operation has had enough time', async () => {
   await expect(searched('never', calling('read', 1e6))).rejects.toThrow('is still open after');
-  const slow = `${calling('read', 60_000)}
-    await operation({ type: 'write', key: 'x', value: 1 }, async () => {});`;
-  expect((await searched('slow', slow)).covered.operations).toEqual({ ok: 4 });
+  const { covered } = await searched('slow', calling('read', 60_000) + writing);
+  expect(covered.operations).toEqual({ ok: 6 });
 });
 
 const leased = (ms: number) => `import { observe } from '${observe}';
@@ -70,7 +71,6 @@ slow('an eventually rule waits for a lease, unless the test states a duration', 
   await expect(stated).rejects.toThrow('never became true in 10000 ms');
 });
 
-const writing = `await operation({ type: 'write', key: 'x', value: 1 }, async () => {});`;
 const noting = {
   client: ({ note }: { note: (name: string) => void }) =>
     process.uptime() > 5 &&

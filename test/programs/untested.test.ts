@@ -29,6 +29,8 @@ for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, nam
 
 const all = ['no-exit', 'recovery', 'no-hang', 'graceful-shutdown'];
 const gone = { faults: [{ at: '2s', crash: 'cache' }] };
+/** The service never answers a request that its cache has refused. */
+const hanging = { skip: ['service/no-hang', 'service/recovery'] };
 const paused = { faults: [{ at: '2s', pause: 'cache', for: '1s' }] };
 const stopped = { faults: [{ at: '3s', stop: 'api', for: '12s' }] };
 
@@ -62,7 +64,12 @@ slow.each([
   ['programs/stops-in-time', 'untested', 0, {}],
   ['programs/stops-in-time', 'untested', 3, { expect: { 'programs/stops-in-time': 'holds' } }],
   ['programs/stops-in-time', 'holds', 0, { ...stopped, client: './slow.mjs' }],
-  ['programs/stops-in-time', 'holds', 0, { faults: [{ at: '3s', stop: 'cache', for: '12s' }] }],
+  [
+    'programs/stops-in-time',
+    'holds',
+    0,
+    { faults: [{ at: '3s', stop: 'cache', for: '12s' }], ...hanging },
+  ],
   ['programs/comes-back', 'untested', 0, {}],
   ['programs/no-misuse', 'untested', 0, {}],
 ])('%s is reported as "%s" with exit code %i (%#)', async (id, outcome, code, rest) => {

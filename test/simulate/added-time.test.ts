@@ -130,7 +130,7 @@ slow('a rule that ends early is a gap with its run, unless the test has ended it
 slow.each([
   ['after every restart', 'starts > 1', 'programs/comes-back'],
   ['after one restart', 'starts === 2', 'passed'],
-  ['after the duration, even without faults', 'true', 'passed'],
+  ['after the duration, even without faults', 'true', 'inconclusive'],
 ])('under a stated duration, a program fails slowly %s', async (name, condition, expected) => {
   const file = `${folder}/${name.replaceAll(/\W/g, '-')}.mjs`;
   writeFileSync(

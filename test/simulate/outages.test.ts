@@ -107,6 +107,13 @@ slow('a program whose last attempt times out after the outage is not blamed', as
   }
 });
 
+slow.each([
+  ['a defect', 'null.page()', 'TypeError'],
+  ['a missing listener', "net.connect(80, 'db')", 'ECONNREFUSED'],
+])('%s late in an outage is no way to give up', async (_, how, error) => {
+  expect(await said({ ...outage, programs: { db, api: givingUp(error, how) } })).toContain(error);
+});
+
 slow('a program that fails on the return of its server is blamed', async () => {
   const how = `setInterval(() => net.connect(80, 'db', () => null.x).on('error', () => {}), 2000)`;
   const programs = { db, api: givingUp('returning', how) };
@@ -120,14 +127,15 @@ slow('a long run repeats one fault more often than a pool has connections', asyn
   expect(covered.faults['kill']).toBeGreaterThan(20);
 });
 
-test('a pass warns of a program that has done its work before the faults begin', async () => {
-  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
+test('a program that has done its work before the faults begin is not tested', async () => {
   const batch = program('batch', 'setTimeout(() => process.exit(), 3000)');
   const given = { faults: ['kill'], quiet: '1s', strategy: 'timelines', seed: 1, runs: 1 };
-  await said({ ...given, programs: { db, batch: { ...batch, ready: 'exit' } } });
-  await said({ ...given, programs: { db, batch } });
-  expect(warn.mock.calls).toEqual([[expect.stringContaining('batch had exited before')]]);
-  warn.mockRestore();
+  expect(await said({ ...given, programs: { db, batch: { ...batch, ready: 'exit' } } })).toBe(
+    'passes',
+  );
+  expect(await said({ ...given, programs: { db, batch } })).toMatch(
+    /^inconclusive: batch had exited/,
+  );
 });
 
 slow('a rule that holds only for a run of the usual length is not blamed in another', async () => {
@@ -137,7 +145,9 @@ slow('a rule that holds only for a run of the usual length is not blamed in anot
   const eventually = { counts: (all: Programs) => count(all) > 7 };
   expect(await said({ ...given, eventually, seed: SHORT })).toBe('passes');
   const always = { small: (all: Programs) => count(all) < 20 };
-  expect(await said({ ...given, always, seed: OUTAGE })).toBe('passes');
+  expect(await said({ ...given, always, seed: OUTAGE })).toMatch(/^inconclusive: .*checkedUntil/);
+  const checkedUntil = { small: '10s' };
+  expect(await said({ ...given, always, checkedUntil, seed: OUTAGE })).toBe('passes');
 });
 
 slow('in some runs clients meet on one of many keys, and in some they call in bursts', async () => {

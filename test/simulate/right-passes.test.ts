@@ -111,17 +111,9 @@ test("logs with other roles are not held to Raft's invariants", async () => {
   expect(await warnings(run, {}, 2)).toBe('');
 });
 
-test.each([1, 2, 3])(
-  'a kind of fault that does not strike is a warning (seed %i)',
-  async (seed) => {
-    const run = program('idle.mjs', '');
-    const faults = ['crash', 'kill', 'pause', 'clock', 'disk', 'break'];
-    expect(await warnings(run, { faults, seed }, 2)).toMatch(/injected in 2 runs: .*break/);
-  },
-);
-
-slow('many runs without any of the faults that the test names are inconclusive', async () => {
-  await expect(
-    warnings(program('idle.mjs', ''), { faults: ['break'], runs: 20 }, 2),
-  ).rejects.toThrow('inconclusive: no fault of these kinds was injected in 20 runs: break');
+slow.each([1, 2])('only a named fault that cannot strike is untested (seed %i)', async (seed) => {
+  const faults = ['crash', 'kill', 'pause', 'clock', 'break'];
+  await expect(warnings(program('idle.mjs', ''), { faults, seed }, 2)).rejects.toThrow(
+    /^inconclusive: the fault break hit nothing.*$/,
+  );
 });

@@ -66,6 +66,16 @@ slow('a test that needs the whole time for its pass still gets it', async () => 
   expect(await runsAfter(20_000, (runs) => ({ sometimes: { late: () => runs() > 6.5 } }))).toBe(8);
 });
 
+slow(
+  'a timeout that leaves under half of the stated runs is inconclusive',
+  async () => {
+    expect(await runsAfter(0, () => ({ runs: 100 }))).toBe(9);
+    const timed = (runs: number) => runsAfter(0, () => ({ runs, time: undefined }));
+    await expect(timed(1000)).rejects.toThrow(/^inconclusive: .*raise the timeout of the test/);
+  },
+  20_000,
+);
+
 slow('a signal gets through within a busy run', async () => {
   const clock = stoppedClock();
   const controller = new AbortController();

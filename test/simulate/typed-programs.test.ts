@@ -72,6 +72,6 @@ test('program adds only a type', () => {
   expectTypeOf(untyped).returns.toEqualTypeOf<Three<Simulated>>();
   expectTypeOf(mistakes).toBeFunction();
   expectTypeOf(shared.faults).toExtend<SimulateOptions['faults']>();
-  expectTypeOf<'no-request-hit'>().toExtend<NonNullable<Passed['warnings']>[number]['code']>();
+  expectTypeOf<'fault-hit-nothing'>().toExtend<NonNullable<Passed['warnings']>[number]['code']>();
   expectTypeOf(postgres()).toExtend<ReturnType<typeof redis>>();
 });

@@ -99,7 +99,8 @@ test('a scenario counts each operation of a program once', async () => {
   file(
     'writer.mjs',
     `import { operation } from 'schism/observe';
-    for (const n of [1, 2, 3]) await operation('write', 'x', n, async () => {});`,
+    for (const n of [1, 2]) await operation('write', 'x', n, async () => {});
+    await operation('read', 'x', async () => 2);`,
   );
   for (const level of ['', 'consistency_requirement: sequential']) {
     const { out } = await run(file('writer.yaml', `program: ./writer.mjs\nseed: 1\n${level}\n`));
@@ -175,12 +176,16 @@ test.for([
 });
 
 slow('each kind of fault that a test names strikes in enough runs', async () => {
-  const faults = ['crash', 'kill', 'pause', 'clock', 'disk'] as const;
-  const { covered } = await simulate({ ...options(), faults: [...faults, 'torn-write'], runs: 30 });
+  const faults = ['crash', 'kill', 'pause', 'clock', 'disk', 'torn-write'] as const;
+  const writer = `import fs from 'node:fs';
+    setInterval(() => fs.writeFile('/tmp/a', 'some bytes', () => {}), 100);`;
+  const programs = { one: { run: file('writing.mjs', writer) } };
+  const { covered } = await simulate({ ...options(), programs, faults, runs: 30 });
   expect(Object.keys(covered.faults).toSorted()).toEqual([
     'clock-step',
     'crash',
     'disk',
+    'failpoint',
     'kill',
     'pause',
   ]);

@@ -12,11 +12,9 @@ export function scenarioOf(args: string[], flags: MaelstromFlags, problems: stri
   const { bin, availability, concurrency } = flags;
   const nodes = numberOf(flags.nodeCount);
   const perNode = /^(\d+)n$/.exec(concurrency)?.[1];
-  const mistyped = args.filter((word) => isMistypedFlag(word, flags.known));
   const section = {
     bin: bin && (isAbsolute(bin) ? resolve(bin) : writtenPath('.', bin)),
     args,
-    mistyped_flags: mistyped.length > 0 ? mistyped : undefined,
     workload: flags.workload,
     node_count: nodes,
     concurrency: perNode ? Number(perNode) * (Number(nodes) || 1) : numberOf(concurrency),
@@ -33,6 +31,9 @@ export function scenarioOf(args: string[], flags: MaelstromFlags, problems: stri
     availability: availability === 'total' ? 1 : numberOf(availability),
   };
   const before = problems.length;
+  for (const word of args.filter((one) => isMistypedFlag(one, flags.known))) {
+    problems.push(`${word} has a wrong dash, so it is no flag: type it again with plain hyphens`);
+  }
   if (!bin) problems.push('--bin: name the file of your node, such as --bin ./node.js');
   const shaped = { ...section, bin: section.bin || './' };
   for (const { path: place, message } of shapeProblems(maelstromConfig, shaped)) {

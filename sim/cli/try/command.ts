@@ -127,11 +127,6 @@ function reachedLines({ reached }: Report): string[] {
 
 const STRICT_NOTE = '  That test is strict: it is inconclusive as long as these warnings apply.';
 
-/** The written test guesses no routes. */
-function isGapOfTest(warning: Reason): boolean {
-  return warning.code !== 'guesses-unserved' && preventsPass(warning, true);
-}
-
 function reportText(report: Report, session: Session): string {
   const { paint, call } = session;
   const { verdict, readyMs, runs, virtualMs, faults, hits, requests, findings, test, seed } =
@@ -158,7 +153,9 @@ function reportText(report: Report, session: Session): string {
     ),
     ...messagesOf(verdict.warnings ?? []).map((message) => `  warning: ${maskSecrets(message)}`),
     ...(test === null ? [] : [`Wrote ${test.file}`, `  ${test.command}`]),
-    ...(test !== null && verdict.warnings?.some(isGapOfTest) ? [STRICT_NOTE] : []),
+    ...(test !== null && verdict.warnings?.some((one) => preventsPass(one, true))
+      ? [STRICT_NOTE]
+      : []),
   ];
   return lines.map((one) => `${one}\n`).join('');
 }

@@ -128,7 +128,11 @@ export type PlainKind =
   /** The adapter of the replicas has no `saved`. */
   | 'no-saved'
   /** The replicas differ in order, and the test does not say whether they may. */
-  | 'orders-differ';
+  | 'orders-differ'
+  /** `finally` returned what a service had answered, and that was not empty. */
+  | 'answer-ignored'
+  /** A program has accepted an HTTP request that writes. */
+  | 'write-request-succeeded';
 
 /** Journals up to 0.13.0 have these facts about an invariant in place of `check-outcome`. */
 export type FormerCheckKind =
@@ -168,7 +172,7 @@ export interface NamedFacts extends Record<FormerCheckKind, string> {
   early: string;
   /** `finally` read this note, which no client had made. */
   unnoted: string;
-  /** `finally` passed with such a result, which looks like a failure. */
+  /** `finally` passed with such a result, which may be meant as a failure. */
   'result-ignored': string;
   /** The client of this request stopped waiting for it, although no fault was near. */
   abandoned: string;
@@ -182,8 +186,6 @@ export interface NamedFacts extends Record<FormerCheckKind, string> {
   'node-unchecked': string;
   /** Why an observation does not fit Raft's invariants. */
   unfit: string;
-  /** What is wrong with a reply. */
-  malformed: string;
   /** A rule read this program or `program.field`, and did not find it. */
   read: string;
   /** A rule found this field, or this value of a field. */
@@ -274,6 +276,8 @@ export interface RecordFacts {
   };
   /** A program gave up this long after the start of an outage, which failed no run. */
   'exit-in-outage': { exit: string; fault: string; afterMs: number };
+  /** A program has given this status to an HTTP request that writes, before any fault. */
+  'write-request-failed': { request: string; status: number };
   /** What a check of a service lacked, so that it had nothing to judge. */
   'check-lacks': { invariant: string; lack: ServiceLack };
   /** What no Raft server got to. `isOptional`: the test has its own checks, and asked for none. */

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import { noteText, table, writtenPath, type Style } from '../../support/io/index.ts';
+import { defaultPortfolio } from '../../search/index.ts';
 import {
   failuresText,
   folderOf,
@@ -31,7 +32,8 @@ interface Circumstances extends Pick<TestResult, 'reached'> {
 
 /** With this seed, the first run of the test fails. */
 export function seedOfFailure({ found }: SavedFailure, firstSeed: number): number {
-  return firstSeed + (found?.run ?? 0);
+  // An extra run has no strategy and no seed of its own: only the whole search leads to it.
+  return found?.strategy === defaultPortfolio.name ? firstSeed : firstSeed + (found?.run ?? 0);
 }
 
 export function failureText(

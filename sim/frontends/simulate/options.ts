@@ -141,7 +141,7 @@ export interface SimulateOptions<Name extends string = string> {
    * function is passed as source text, so it cannot use variables or imports of the test.
    */
   readonly client?: string | ((tools: ClientTools) => unknown);
-  /** A ready workload for a database, in place of `client`. It makes the test strict. */
+  /** A ready workload for a database, in place of `client`. */
   readonly workload?: WorkloadOptions | ReplicasWorkload;
   /** How many clients run, each on a machine that faults do not hit; default 2. */
   readonly clients?: number;
@@ -172,7 +172,7 @@ export interface SimulateOptions<Name extends string = string> {
   readonly describe?: Describe;
   /** The consistency model for the history that `operation` records; default linearizable. */
   readonly consistency?: ScenarioInput['consistency_requirement'];
-  /** Checks for HTTP services that need no rule; `schism try` uses all four. */
+  /** Checks for HTTP services that must be tested. With a `client`, all are on by default. */
   readonly checks?: readonly ServiceCheck[];
   /** Ids of built-in checks to turn off, such as `'programs/no-uncaught-error'`. */
   readonly skip?: readonly string[];
@@ -197,7 +197,7 @@ export interface SimulateOptions<Name extends string = string> {
   readonly time?: string;
   /** Default: a fixed amount of work, and at least 36 runs; with `time`, as many as fit. */
   readonly runs?: number;
-  /** The test is inconclusive if `time` or its timeout ends the search. Default: it only warns. */
+  /** Inconclusive if time ends the search. Default: only if a timeout leaves under half of `runs`. */
   readonly requireAllRuns?: boolean;
   /** The test is inconclusive if a check had no evidence. It includes `requireAllRuns`. */
   readonly strict?: boolean | string;

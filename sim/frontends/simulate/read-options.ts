@@ -148,7 +148,7 @@ export function readOptions(options: unknown, folder: string): CheckedOptions {
   return {
     ...rest,
     faults: allowed,
-    ...(workload && { writtenWorkload: workload, strict: rest.strict ?? true }),
+    ...(workload && { writtenWorkload: workload }),
     written: eachProgram(asWritten, withStandInName) as CheckedOptions['written'],
     programs: parsed,
     hasOwnFaults: faults !== undefined,

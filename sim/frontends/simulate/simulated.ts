@@ -287,7 +287,6 @@ async function scenarioOf(
     ...(options.skip.length > 0 && { skip: options.skip }),
     ...(options.known.length > 0 && { known: options.known }),
     ...(options.strict && { strict: true }),
-    ...(workload && options.strict === false && { strict: false }),
   };
   const draft = movedDraft(Draft.of(scenario), folder, '.');
   const read = readSubject(draft, 'scenario.yaml', known);

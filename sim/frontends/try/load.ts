@@ -37,7 +37,6 @@ export interface Load extends Plan {
   readonly ready: { readonly port: number } | { readonly url: string } | null;
   /** Set if too little succeeded without faults: then a pass would mean little. */
   readonly inconclusiveReason: Reason | null;
-  readonly warnings: readonly Reason[];
 }
 
 /** Many services listen while they still create their tables. */
@@ -170,7 +169,7 @@ export async function planLoad(
   };
   const shallow =
     shallowReason(attempts, { isPastLogin, problem }, given) ??
-    (!works && isUnknown ? reason('routes-unknown', { program: app.name }) : null);
+    (works ? null : unservedReason(app.name, isUnknown, paths));
   return {
     service: app.name,
     origin,
@@ -187,9 +186,16 @@ export async function planLoad(
     warmUpS,
     ready: readyOf(target),
     inconclusiveReason: isBroken && !works ? inVain() : shallow,
-    warnings:
-      paths.length === 0 || works ? [] : [reason('guesses-unserved', { program: app.name, paths })],
   };
+}
+
+/** `paths`: those that the code of the program mentions, and that it does not serve. */
+function unservedReason(program: string, isUnknown: boolean, paths: string[]): Reason | null {
+  if (!isUnknown) return paths.length === 0 ? null : reason('guesses-unserved', { program, paths });
+  const message =
+    `only the health check succeeded; the routes of ${program} are unknown. ` +
+    'Name URLs, as in: schism try /orders, or pass --openapi or --requests';
+  return described('only-health-check', message, { program });
 }
 
 function hasCredentials({ headers }: Asked): boolean {

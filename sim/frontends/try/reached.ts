@@ -1,6 +1,6 @@
 /** What the requests reach in a run without faults, and whether a pass would mean anything. */
 import { maskSecrets } from '../../support/io/index.ts';
-import { reason, type Reason } from '../../reasons/index.ts';
+import { askedBy, reason, type Reason } from '../../reasons/index.ts';
 import { isSuccess } from './probe.ts';
 
 export interface Attempt {
@@ -90,5 +90,6 @@ type Code = 'behind-login' | 'only-health-check' | 'no-write-succeeded';
 
 function ifAllFail(code: Code, attempts: readonly Attempt[], given: Given): Reason | null {
   if (attempts.length === 0 || attempts.some(isSuccess)) return null;
-  return reason(code, { operations: failedTexts(reachedBy(attempts).failed) }, given);
+  const operations = failedTexts(reachedBy(attempts).failed);
+  return askedBy(reason(code, { operations }, given), 'try');
 }

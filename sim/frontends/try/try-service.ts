@@ -4,7 +4,8 @@ import { dirname, join, relative, resolve } from 'node:path';
 import { ComposeError } from '../../programs/compose/index.ts';
 import { codeOf, maskSecrets, UsageError, writingProblem } from '../../support/io/index.ts';
 import { foldersOf, unknownHostText } from '../../programs/cluster/index.ts';
-import { stopVerdict, joinedVerdict, violatedIn, type TestListener } from '../../pipeline/index.ts';
+import { joinedVerdict, remarksOf, stopVerdict, violatedIn } from '../../pipeline/index.ts';
+import type { TestListener } from '../../pipeline/index.ts';
 import type { SavedFailure, TestOptions, Verdict, ViolationSummary } from '../../pipeline/index.ts';
 import {
   askedBy,
@@ -220,7 +221,13 @@ async function work(
       const done = `there was time for only ${tested.runs} of ${runs} runs`;
       const message = `${title}: ${done}; use ${more}`;
       const cut = described('search-cut', message, { runs: tested.runs, wanted: runs });
-      addJudged(report, [requireAllRuns === true ? askedBy(cut, 'requireAllRuns') : cut], strict);
+      // A search without faults has little time, and the later ones repeat its requests.
+      const isTooShort = tested.runs === 1 && Object.keys(faults).length > 0;
+      addJudged(
+        report,
+        [requireAllRuns === true || isTooShort ? askedBy(cut, 'time') : cut],
+        strict,
+      );
     }
     const findings = (tested?.failures ?? []).flatMap(
       (saved) => findingIn(saved, report, answered, stopSignal) ?? [],
@@ -245,7 +252,6 @@ async function work(
   if (cause !== null) {
     report.reasons = [cause, ...report.reasons.filter(({ code }) => !rowOf(code).isSymptom)];
   }
-  addJudged(report, load.warnings, strict);
   const { outcome } = combined(report, signal);
   if (outcome !== 'passed' && outcome !== 'failed') return;
   writeNew(file, testText(runner, shared, shown, tests));
@@ -268,8 +274,8 @@ function folderOf({ title }: Stage, regressions: string, file: string): string {
 }
 
 async function search(
-  { title, flow, faults }: Stage,
-  given: { readonly skip: readonly string[] },
+  { title, flow }: Stage,
+  given: { readonly skip: readonly string[]; readonly strict: boolean | undefined },
   file: string,
   progress: Progress,
   report: Draft,
@@ -294,14 +300,26 @@ async function search(
     onFound: progress.onFound,
     warn() {},
   }).catch((error: unknown) => void report.reasons.push(...reasonsIn(error)));
-  const reasons = tested?.verdict.outcome === 'inconclusive' ? tested.verdict.reasons : [];
-  // A search without faults has little time, and the later ones repeat its requests.
-  const hasFaults = Object.keys(faults).length > 0;
   // `work` words a cut itself, because the stages share --time.
-  const applies = ({ code }: Reason) => code !== 'search-cut' && (hasFaults || code !== 'one-run');
-  report.reasons.push(...reasons.filter(applies));
-  report.warnings.push(...(tested?.verdict.warnings ?? []).filter(applies));
+  const remarks = tested
+    ? remarksOf(tested.verdict).filter(({ code }) => code !== 'search-cut')
+    : [];
+  if (tested?.verdict.outcome === 'failed') report.warnings.push(...remarks);
+  else {
+    const hasHadFault = Object.keys(tested?.covered.faults ?? {}).length > 0;
+    const isTooFew = (tested?.runs ?? 0) < MANY_RUNS;
+    addJudged(report, hasHadFault || isTooFew ? remarks.map(asDefault) : remarks, given.strict);
+  }
   return tested;
+}
+
+/** A stage that has had no fault at all in this many runs has tested nothing. */
+const MANY_RUNS = 20;
+
+/** `try` has chosen the faults of a stage, so one that hits nothing is only thin evidence. */
+function asDefault(given: Reason): Reason {
+  const { asked: _asked, ...data } = given.data;
+  return given.code === 'fault-hit-nothing' ? { ...given, data } : given;
 }
 
 function addCounts(sum: Record<string, number>, part: Readonly<Record<string, number>>): void {

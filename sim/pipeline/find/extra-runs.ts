@@ -1,13 +1,13 @@
 /** No seed makes a test inconclusive: a few extra runs first aim at what its runs have lacked. */
-import { aside, isEventual, type Violation } from '../../engine/index.ts';
+import { isEventual, stepsAside, type Violation } from '../../engine/index.ts';
 import { addTally, type Tally } from '../../evidence/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { rowOf, type Reason } from '../../reasons/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
 import {
   defaultPortfolio,
-  exploreBatch,
   furtherRuns,
+  runBatch,
   runsWithFault,
   runsWithProgressCheck,
   wholeRuns,
@@ -31,10 +31,10 @@ export interface Shortfall {
   readonly isWanted?: (violation: Violation) => boolean;
 }
 
-/** Yields after each run, and returns the run that has failed, if any. */
+/** Yields within and after each run, and returns the run that has failed, if any. */
 export function* extraRuns(shortfall: Shortfall): Generator<void, Found | null> {
-  const { subject, search, tally, isWanted = () => true } = shortfall;
-  if (nodeKindOf(subject).runsPrograms === true || !tally.runs) return null;
+  const { search, tally, isWanted = () => true } = shortfall;
+  if (!tally.runs) return null;
   const firstSeed = integerSeed(`${search.seed}/extra`) >>> 2;
   const made = new Map<string, number>();
   const runsOf = ([name]: NamedAim): number => made.get(name) ?? 0;
@@ -48,9 +48,8 @@ export function* extraRuns(shortfall: Shortfall): Generator<void, Found | null> 
     const runSeed = firstSeed + runsOf(next);
     made.set(name, runsOf(next) + 1);
     const seeded = { ...aim.search, runSeedOf: () => runSeed };
-    const played = aside(() =>
-      exploreBatch(seeded, 0, 1, (_, violation) => violation !== null && isWanted(violation)),
-    );
+    const playing = runBatch(seeded, 0, 1, (_, found) => found !== null && isWanted(found));
+    const played = yield* stepsAside({ next: () => playing.next(true) });
     // A run has met a limit. The test keeps its reasons.
     if (played === null) break;
     addTally(tally, played.tally ?? {});
@@ -72,9 +71,12 @@ function aimsOf(shortfall: Shortfall): NamedAim[] {
   const named = (...fields: string[]): string[] =>
     open.flatMap(({ data }) => fields.flatMap((field) => data[field] ?? []).map(String));
   const ids = named('invariant', 'invariants');
-  const lacksProgress = subject
-    .prepare(search.seed)
-    .world.invariants.some((one) => isEventual(one) && ids.includes(one.id));
+  // The checks of programs wait for progress in every run.
+  const lacksProgress =
+    nodeKindOf(subject).runsPrograms !== true &&
+    subject
+      .prepare(search.seed)
+      .world.invariants.some((one) => isEventual(one) && ids.includes(one.id));
   const aims: (readonly [string, Aim | null])[] = [
     ...named('kind', 'kinds').map((kind) => [kind, runsWithFault(search, kind)] as const),
     ['progress', lacksProgress ? runsWithProgressCheck(search) : null],

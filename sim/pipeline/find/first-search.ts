@@ -1,5 +1,7 @@
 /** A test's search for its first failure, within its time. */
-import type { Reason } from '../../reasons/index.ts';
+import { settlerOf } from '../../load/run/index.ts';
+import { rowOf, type Reason } from '../../reasons/index.ts';
+import { nodeKindOf } from '../../scenario/index.ts';
 import type { Deadline } from '../deadline.ts';
 import { drive } from '../../support/io/index.ts';
 import { searchFor, type Target } from '../target.ts';
@@ -57,21 +59,29 @@ export async function searchFirst(
   const totals = await search(target, watched, isEnough);
   totals.witnesses = finder.witnesses;
   if (hasEnough || deadline.isOutOfTime()) totals.cut = cutAt(totals);
-  if (totals.found === null) await makeExtraRuns(target, test, totals);
+  if (totals.found === null) await makeExtraRuns(target, test, totals, deadline);
   listener.onSearched?.(totals);
   return totals;
 }
 
 /** They count as a part of the last run, so that the same `runs` repeats them. */
-async function makeExtraRuns(target: Target, test: Test, totals: SearchTotals): Promise<void> {
+async function makeExtraRuns(
+  target: Target,
+  test: Test,
+  totals: SearchTotals,
+  deadline: Deadline,
+): Promise<void> {
   const reasons = (): readonly Reason[] => {
     const verdict = testVerdict(test, totals, []);
     return verdict.outcome === 'inconclusive' ? verdict.reasons : [];
   };
   if (reasons().length === 0) return;
   const { subject } = target;
-  const found = await drive(
-    extraRuns({ subject, search: searchFor(target), tally: totals.tally, reasons }),
-  );
+  // A run of programs is costly: it must fit into the time, and be able to change the verdict.
+  const isCostly = nodeKindOf(subject).runsPrograms === true;
+  if (isCostly && reasons().some(({ code }) => !rowOf(code).mayBeBadLuck)) return;
+  const runs = extraRuns({ subject, search: searchFor(target), tally: totals.tally, reasons });
+  const next = () => (isCostly && deadline.isOver() ? runs.return(null) : runs.next());
+  const found = await drive({ next }, settlerOf(subject));
   totals.found = found && { ...found, run: totals.runs - 1 };
 }

@@ -325,7 +325,7 @@ export class Regressions {
     }
     const why = `its ${dropped} is no longer among the test's faults`;
     const message = `${path} was not tried: ${why}; allow that fault, or delete the file`;
-    this.warnings.push(described('regression-outdated', shown(message), { file: path }));
+    this.warnings.push(described('regression-unread', shown(message), { file: path }));
     return null;
   }
 }

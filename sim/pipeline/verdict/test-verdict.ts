@@ -20,7 +20,7 @@ export function testVerdict(
     others,
     cut,
     limit,
-    requireAllRuns: options.requireAllRuns,
+    options,
     reasons: saved === null ? (test.reasonsIn?.(totals.tally) ?? []) : [],
     isInterrupted: options.signal?.aborted === true,
   });

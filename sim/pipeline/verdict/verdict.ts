@@ -40,6 +40,7 @@ import { boundsText } from '../explain/bounds-text.ts';
 import type { TimeLimit } from '../find/budget.ts';
 import { limitedRunsText } from '../find/limited-runs.ts';
 import { assertListed } from './listed.ts';
+import type { TestOptions } from '../options.ts';
 import type { SavedFailure } from '../save/save.ts';
 import { expectsViolation, searchFor, type Target } from '../target.ts';
 import type { SearchTotals } from '../find/totals.ts';
@@ -223,7 +224,7 @@ interface Searched extends Pick<Evidence, 'reasons' | 'isInterrupted'> {
   /** Set if a time limit has ended the search early; see `cutOf`. */
   readonly cut?: Reason | null;
   readonly limit?: TimeLimit | null;
-  readonly requireAllRuns?: boolean | undefined;
+  readonly options?: Pick<TestOptions, 'runs' | 'requireAllRuns'>;
 }
 
 export function searchVerdict(target: Target, searched: Searched): Verdict {
@@ -241,12 +242,14 @@ export function searchVerdict(target: Target, searched: Searched): Verdict {
   return { ...verdict, reasons: totals.runs === 1 ? all.map(ofSingleRun) : all };
 }
 
-function cutReasons({ cut, limit, totals, requireAllRuns }: Searched): Reason[] {
+function cutReasons({ cut, limit, totals, options = {} }: Searched): Reason[] {
   if (!cut) return [];
-  if (requireAllRuns === true) return [askedBy(cut, 'requireAllRuns')];
-  // A test that names no time must not turn red because its machine is busy.
-  const isStated = limit?.kind === 'flag' || limit?.kind === 'option';
-  return isStated && totals.runs === 1 ? [reason('one-run', {}), cut] : [cut];
+  if (options.requireAllRuns === true) return [askedBy(cut, 'requireAllRuns')];
+  if (limit?.kind === 'flag' || limit?.kind === 'option') {
+    return [totals.runs === 1 ? askedBy(cut, 'time') : cut];
+  }
+  // A test that states no runs must not turn red because its machine is busy.
+  return [2 * totals.runs < (options.runs ?? 0) ? askedBy(cut, 'runs') : cut];
 }
 
 /** Says how far the search has looked for a goal. */

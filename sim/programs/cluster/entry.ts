@@ -32,7 +32,7 @@ import { lateServersAmong, phasesOf } from './phases/index.ts';
 import { roleOf } from './phases/state.ts';
 import { choicesOf } from './phases/vary.ts';
 import type { ServiceCheck } from '../../scenario/index.ts';
-import { serviceChecks } from './checks/service/checks.ts';
+import { defaultServiceIds, otherServiceChecks, serviceChecks } from './checks/service/checks.ts';
 import { dataChecks } from './checks/service/data.ts';
 import { meetsKernel } from './phases/processes.ts';
 import { allOwnHave, programsProtocol, type NodeSpec } from './protocol.ts';
@@ -169,7 +169,8 @@ export async function programsEntry(
   load?: LoadModule,
   adjust?: (spec: NodeSpec) => NodeSpec,
 ): Promise<ProtocolEntry> {
-  const { folder } = cluster;
+  const { folder, checks = [] } = cluster;
+  const hasClient = cluster.client !== undefined;
   const setup =
     cluster.setup === undefined ? undefined : setupProgram(cluster.programs, cluster.setup);
   const { programs: all, steps, containers, mounts, stopSignals } = await resolved(cluster, setup);
@@ -228,7 +229,7 @@ export async function programsEntry(
         hosts,
         ...(layout.length > 0 && { layout }),
         stopSignal: stopSignals?.get(program),
-        ...(cluster.checks?.length && versions[0]?.isOpaque && { watchesHttp: true }),
+        ...((hasClient || checks.length > 0) && versions[0]?.isOpaque && { watchesHttp: true }),
       };
       specs.push(cluster.hasPhases === true ? { ...spec, role: roleOf(config) } : spec);
     }
@@ -303,7 +304,7 @@ export async function programsEntry(
       nothingRefused,
       ...rules,
       ...onDemandUnless(expectsRaft, raft.invariants),
-      ...serviceChecks(cluster.checks ?? []),
+      ...serviceChecks(checks),
       ...dataChecks(clientFilesOf(cluster, specs)),
       noUncaughtError,
       noMisuse,
@@ -315,7 +316,8 @@ export async function programsEntry(
       noUnhandledException,
       ...(last ? [last.invariant] : []),
     ],
-    unpromised: raft.unpromised,
+    unpromised: [...raft.unpromised, ...(hasClient ? otherServiceChecks(checks) : [])],
+    observedChecks: (wanted) => ({ further: defaultServiceIds(wanted) }),
     mutants: [],
   };
 }

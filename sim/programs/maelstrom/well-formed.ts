@@ -1,27 +1,20 @@
 /** `maelstrom/protocol`: nodes keep running, and write messages that Maelstrom accepts. */
-import { runFact } from '../../engine/index.ts';
-import type { Finding, Monitor, RunFact, Warning, WarningSource } from '../../engine/index.ts';
-import type { World, WorldView } from '../../engine/index.ts';
+import type { Finding, Monitor, World, WorldView } from '../../engine/index.ts';
 import { historyOf } from '../../history/index.ts';
 import type { MaelstromConfig } from '../../scenario/index.ts';
 import { finalUs, MALFORMED, type ClientState } from './clients.ts';
 import type { NodeState } from './protocol.ts';
 import { workloads } from './workloads/index.ts';
-import type { Body } from './workloads/workload.ts';
 
 const clientsOf = (world: WorldView) =>
   (world as World).clients.map(({ state }) => state as ClientState);
-
-/** For each type of request, what was wrong with a malformed reply. */
-const malformedIn = (world: WorldView) =>
-  clientsOf(world).flatMap(({ malformed }) => Object.entries(malformed ?? {}));
 
 const counted = new WeakMap<WorldView, number>();
 
 /** The messages of a run until Maelstrom would have ended it, which is at the last reply. */
 export const messagesIn = (world: World): number => counted.get(world) ?? world.counters.sent;
 
-export class WellFormed implements Monitor, WarningSource {
+export class WellFormed implements Monitor {
   private sent = 0;
   private isAwaited = false;
   private readonly lastRequestUs: number;
@@ -49,41 +42,18 @@ export class WellFormed implements Monitor, WarningSource {
     return { message: `${name} exited during the test; a node keeps reading its input`, facts: [] };
   }
 
-  afterClient(world: WorldView): null {
+  afterClient(world: WorldView): Finding | null {
     if (this.isAwaited) this.sent = (world as World).counters.sent;
     this.isAwaited = clientsOf(world).some(({ awaited }) => awaited !== 0);
-    return null;
+    const [message] = clientsOf(world).flatMap(({ malformed }) => Object.values(malformed ?? {}));
+    if (message === undefined) return null;
+    const event = historyOf(world).find(({ error }) => error === MALFORMED)?.completeEvent ?? 0;
+    return { message, facts: [{ text: 'the client refused this reply', event }] };
   }
 
   atStop(world: WorldView): null {
     if (world.now > this.lastRequestUs && !this.isAwaited) counted.set(world, this.sent);
     return null;
-  }
-
-  /** Maelstrom leaves such a request open, and fails a test in which a type never succeeds. */
-  atEnd(world: WorldView): Finding | null {
-    for (const [type, message] of malformedIn(world)) {
-      const asked = historyOf(world).filter(({ input }) => input.type === type);
-      if (asked.some(({ output }) => output && (output as Body).type !== 'error')) continue;
-      const event = asked.find(({ error }) => error === MALFORMED)?.completeEvent ?? 0;
-      return { message, facts: [{ text: `no reply to ${type} was well-formed`, event }] };
-    }
-    return null;
-  }
-
-  tallied(world: WorldView): RunFact[] {
-    return malformedIn(world)
-      .slice(0, 1)
-      .map(([, message]) => runFact('malformed', message));
-  }
-
-  warningsSoFar(world: WorldView): Warning[] {
-    return malformedIn(world)
-      .slice(0, 1)
-      .map(([, message]) => {
-        const event = historyOf(world).find(({ error }) => error === MALFORMED)?.completeEvent ?? 0;
-        return { id: 'malformed-reply', message, facts: [{ text: message, event }] };
-      });
   }
 
   fork(): WellFormed {

@@ -11,18 +11,20 @@ export const blindRows = {
       '{nodes} got requests, but never replied to one;',
       'let a node that cannot serve a request forward it, or reply with the error 11',
     ],
-    grade: 'thin',
+    grade: 'untested',
+    mayBeBadLuck: true,
   },
   'node-fell-silent': {
     message: ['{runs} of the runs had no verdict, because a node stayed silent to the end: {why}'],
-    grade: 'thin',
+    grade: 'if-asked',
   },
   'commits-never-listed': {
     message: [
       'offsets were committed, but no list_committed_offsets returned one, so none was checked;',
       'store the offsets of commit_offsets, and list them',
     ],
-    grade: 'thin',
+    grade: 'untested',
+    mayBeBadLuck: true,
   },
   'request-abandoned': {
     message: [
@@ -34,9 +36,10 @@ export const blindRows = {
   'operation-left-open': {
     message: [
       '{operation} was open when its process exited with nothing left to run, so it may hang;',
-      'if the program stops waiting for it, let the function that `operation` calls throw then',
+      'if the program stops waiting for it, let the function that `operation` calls throw then,',
+      'or add programs/operations-end to `skip`',
     ],
-    grade: 'thin',
+    grade: 'untested',
   },
   'named-unchecked': {
     message: [
@@ -55,9 +58,9 @@ export const blindRows = {
   },
   'finally-result-ignored': {
     message: [
-      'finally returned {result}, which counts as a pass;',
-      'to fail, throw, or return false, a string, or only `key` and `message` of each violation',
+      'finally returned {result}, which says neither that it has passed nor that it has failed;',
+      'to pass, return nothing, and to fail, throw or return a string for each problem',
     ],
-    grade: 'thin',
+    grade: 'if-asked',
   },
 } as const satisfies Record<string, Row>;

@@ -22,15 +22,8 @@ export const earlierRows = {
   },
   'regression-unread': {
     meaning: [
-      'A regression file could not be read, or its failure could not be tried.',
-      'Repair the file as the message says, or delete it.',
-    ],
-    grade: 'untested',
-  },
-  'regression-outdated': {
-    meaning: [
-      'The test no longer allows a fault that a regression file needs.',
-      'Allow that fault again, or delete the file.',
+      'A regression file could not be read, or needs a fault that the test no longer allows.',
+      'Repair the file or allow the fault, as the message says, or delete the file.',
     ],
     grade: 'untested',
   },

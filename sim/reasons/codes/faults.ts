@@ -55,29 +55,6 @@ export const faultRows = {
     mayBeBadLuck: true,
     variesByRun: true,
   },
-  'fault-kinds-unused': {
-    message: [
-      'no fault of these kinds was injected in {runs} runs: {kinds};',
-      'allow more runs or more time, or remove a kind that cannot affect this system',
-    ],
-    grade: 'if-asked',
-    mayBeBadLuck: true,
-    isSymptom: true,
-  },
-  'no-request-hit': {
-    message: [
-      'the fault error-reply hit no request to {servers}:',
-      'it needs calls to an HTTP/1 server, the stand-in redis() or postgres() after the start-up',
-    ],
-    remedies: [
-      { text: 'name the server and not its caller', with: ['programs'] },
-      { text: 'allow more time', with: ['programs'] },
-      { ...MORE_RUNS, with: ['programs', 'runBudget'] },
-      'remove this fault',
-    ],
-    grade: 'if-asked',
-    isSymptom: true,
-  },
   'no-byzantine-tolerance': {
     message: [
       'the scenario has Byzantine nodes, but none misbehaved:',
@@ -191,6 +168,6 @@ export const faultRows = {
       '{programs} had exited before the faults began, so that work was not tested with faults;',
       "keep such a program running with a timer, or give it ready: 'exit' if it only prepares",
     ],
-    grade: 'thin',
+    grade: 'if-asked',
   },
 } as const satisfies Record<string, Row>;

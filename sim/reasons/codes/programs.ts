@@ -9,7 +9,7 @@ export const programRows = {
       'print the JSON directly after `schism:`;',
       'if the line is no report, add programs/reports-are-read to `skip`',
     ],
-    grade: 'thin',
+    grade: 'untested',
     isAboutStep: true,
   },
   'restart-undecided': {
@@ -21,9 +21,10 @@ export const programRows = {
     message: [
       '{invariant} fails in a long run even without faults, so it was not checked to the end in',
       '{runs} of the runs; fix that failure, or if the test only runs out of data, give it more',
-      'or end the check with checkedUntil (in a scenario: checked_until)',
+      'or end the check with checkedUntil (in a scenario: checked_until);',
+      'if that behaviour is intended, as in a long poll, list the check under `skip`',
     ],
-    grade: 'thin',
+    grade: 'if-asked',
     isAboutStep: true,
   },
   'still-stopping': {
@@ -74,8 +75,9 @@ export const programRows = {
     remedies: [
       'put a stub into require.cache',
       { text: "give the program runtime: 'node'", with: ['programs'] },
+      { text: 'skip programs/nothing-refused if it works without the hook', with: ['programs'] },
     ],
-    grade: 'thin',
+    grade: 'untested',
   },
   unconfirmed: {
     message: ['the simulator may have decided this result:', '{doubt}'],

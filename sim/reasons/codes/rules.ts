@@ -17,6 +17,7 @@ export const ruleRows = {
     remedies: ['add the faults or requests that exercise it', TIME_TO_DECIDE, 'do not name it'],
     grade: 'untested',
     mayBeBadLuck: true,
+    isSymptom: true,
   },
   'liveness-untested': {
     message: ['no run gave {invariants} enough time without faults'],

@@ -7,10 +7,6 @@ export const searchRows = {
     message: ['no run was completed;', 'allow more time'],
     grade: 'untested',
   },
-  'one-run': {
-    message: ['there was time for only one run;', 'allow more time'],
-    grade: 'untested',
-  },
   'max-events': {
     message: [
       'every run is cut short after {events} events (max_events);',
@@ -83,7 +79,8 @@ export const searchRows = {
   },
   'search-cut': {
     meaning: [
-      'A time limit ended a search early. `requireAllRuns` asks for all its runs.',
+      'A time limit ended a search early. That is inconclusive if `time` left one run, if the ' +
+        "test runner's timeout left under half of the stated `runs`, and with `requireAllRuns`.",
       'Raise the limit as the message says, or lower `runs`.',
     ],
     grade: 'if-asked',

@@ -1,5 +1,4 @@
 /** The codes about services, their requests and their stores. */
-import { LONGER_RUN, MORE_RUNS } from '../remedies.ts';
 import type { Row } from '../row.ts';
 
 export const serviceRows = {
@@ -23,62 +22,14 @@ export const serviceRows = {
     ],
     grade: 'untested',
   },
-  'check-no-request': {
-    message: ['no run tested {invariant}: no program received an HTTP request'],
-    remedies: [
-      {
-        text: 'add a client that sends requests',
-        instead: { clients: 'let the client send HTTP requests to one of the programs' },
-      },
-    ],
-    grade: 'untested',
-  },
-  'check-no-answer': {
-    message: [
-      'no run tested {invariant}: no request was answered,',
-      'and there was too little time to distinguish a hang from a slow answer',
-    ],
-    remedies: [LONGER_RUN],
-    grade: 'untested',
-    needsLog: true,
-    variesByRun: true,
-  },
-  'check-no-request-after-fault': {
-    message: ['no run tested {invariant}: no request followed a fault'],
-    remedies: [
-      { text: 'add faults', without: ['plannedFaults'] },
-      { ...LONGER_RUN, with: ['plannedFaults'] },
-    ],
-    grade: 'untested',
-    variesByRun: true,
-  },
-  'check-no-answer-after-fault': {
-    message: [
-      'no run tested {invariant}:',
-      'no request succeeded after the last fault;',
-      'end every fault early enough for the service to recover before the run ends',
-    ],
-    grade: 'untested',
-    isSymptom: true,
-  },
   'stops-without-faults': {
     message: [
       'the service stops working even without any fault: {failure};',
-      'fix that first, or raise `recoveryTime` if it comes back later',
+      'fix that first, raise `recoveryTime` if it comes back later,',
+      'or skip service/recovery if that answer is intended',
     ],
     grade: 'untested',
     needsLog: true,
-  },
-  'check-no-stop': {
-    message: ['no run tested {invariant}: no service received SIGTERM'],
-    remedies: [
-      {
-        text: 'add the fault `stop`',
-        instead: { stopFault: 'let the fault `stop` hit a service that is running' },
-      },
-      { ...MORE_RUNS, with: ['stopFault', 'runBudget'] },
-    ],
-    grade: 'untested',
   },
   'write-invalid': {
     message: [
@@ -86,6 +37,7 @@ export const serviceRows = {
       'correct the statement, its values or the schema;',
       'if the error is intended, add programs/writes-are-valid to `skip`',
     ],
-    grade: 'thin',
+    grade: 'untested',
+    mayBeBadLuck: true,
   },
 } as const satisfies Record<string, Row>;

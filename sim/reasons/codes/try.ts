@@ -35,7 +35,9 @@ export const tryRows = {
       'no request that writes succeeded, apart from a login: {operations}.',
       "Name a write that succeeds, with valid data, as in: schism try 'POST /orders BODY'",
     ],
-    grade: 'untested',
+    grade: 'if-asked',
+    mayBeBadLuck: true,
+    isSymptom: true,
   },
   'login-failed': {
     message: [
@@ -50,18 +52,11 @@ export const tryRows = {
     ],
     grade: 'untested',
   },
-  'routes-unknown': {
-    message: [
-      'only the health check succeeded; the routes of {program} are unknown.',
-      'Name URLs, as in: schism try /orders, or pass --openapi or --requests',
-    ],
-    grade: 'untested',
-  },
   'guesses-unserved': {
     message: [
       'only the health check was tested: {program} serves no other path that its code mentions',
       '({paths}). Name its URLs, as in: schism try /orders, or for a worker: schism try /health',
     ],
-    grade: 'thin',
+    grade: 'untested',
   },
 } as const satisfies Record<string, Row>;

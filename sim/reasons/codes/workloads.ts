@@ -95,7 +95,7 @@ export const workloadRows = {
       },
       'check that the service recovers',
     ],
-    grade: 'thin',
+    grade: 'if-asked',
     mayBeBadLuck: true,
   },
   'history-writes-unread': {
@@ -118,7 +118,8 @@ export const workloadRows = {
         instead: { breakFault: 'allow more runs' },
       },
     ],
-    grade: 'thin',
+    grade: 'if-asked',
+    mayBeBadLuck: true,
   },
   'no-saved': {
     message: [
@@ -132,7 +133,7 @@ export const workloadRows = {
       'the replicas had the same elements in different orders;',
       'give the workload `ordered: true` if their order matters, and otherwise `ordered: false`',
     ],
-    grade: 'thin',
+    grade: 'untested',
   },
   'operation-pending': {
     message: [
@@ -142,11 +143,6 @@ export const workloadRows = {
     remedies: [LONGER_RUN],
     grade: 'untested',
     variesByRun: true,
-  },
-  'malformed-reply': {
-    message: ['some replies were malformed, so their requests count as indefinite:', '{reply}'],
-    grade: 'thin',
-    isAboutStep: true,
   },
   'workload-undecided': {
     meaning: [

@@ -39,10 +39,6 @@ export const maelstromConfig = z
       .regex(FILE_PATH, { error: 'expected a file: ./node.js' })
       .describe('The node: a Linux executable, a script, or a JavaScript or TypeScript file.'),
     args: z.array(z.string().describe('An argument.')).default([]).describe('Its arguments.'),
-    mistyped_flags: z
-      .array(z.string().describe('An argument.'))
-      .optional()
-      .describe('Written by `maelstrom test`: the `args` that are its flags but for their dashes.'),
     workload: z.enum(maelstromWorkloads).default('lin-kv').describe('The Maelstrom workload.'),
     node_count: count(100).default(5).describe('How many nodes run it; they are n0, n1, …'),
     concurrency: count(1000).optional().describe('How many clients. Default: one for each node.'),

@@ -175,7 +175,7 @@ export type ServiceCheck = (typeof SERVICE_CHECKS)[number];
 
 export const serviceChecks = z
   .array(z.enum(SERVICE_CHECKS))
-  .describe('The checks for HTTP services to turn on; `schism try` uses all of them.');
+  .describe('Checks for HTTP services that must be tested. With a `client`, all are on anyway.');
 
 export const rulesModule = z
   .string({ error: 'expected the name of a module that exports the rules: ./rules.ts' })

@@ -1,9 +1,9 @@
 /**
  * Judges the exit of a program in a long outage. An early exit fails the test, as it would in a
  * usual run. A later one only warns: no program has to wait for minutes, and the test need not name
- * its supervisor.
+ * its supervisor. But neither a defect nor a missing listener is a way to give up.
  */
-import type { Violation } from '../../engine/index.ts';
+import { NO_LISTENER, showsDefect, type Violation } from '../../engine/index.ts';
 import type { TimedFault } from '../../faults/index.ts';
 import { judgeAddedTime } from './added-time.ts';
 import type { Playing, Repeater, Run } from './player.ts';
@@ -27,6 +27,7 @@ export function* judgeOutage(player: Repeater, long: Run, usual: Run): Playing {
   const exit = exitIn(long);
   const outage = outageIn(long);
   if (exit === null || outage === undefined) return long;
+  if (showsDefect(exit.message, exit.key) || exit.key?.includes(NO_LISTENER)) return long;
   const afterUs = exit.at - long.world.readyAt - outage.atUs;
   if (afterUs < EARLY_US || !(yield* hasGivenUp(player, long))) return long;
   // A program that also exits without faults has not given up.

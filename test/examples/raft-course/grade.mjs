@@ -56,7 +56,7 @@ async function verdictOf(file, runs = runsOf(file)) {
     return 'passed';
   } catch (error) {
     const { message, verdict } = /** @type {Error & { verdict?: Verdict }} */ (error);
-    const lacksFaults = verdict?.reasons.some(({ code }) => code === 'fault-kinds-unused');
+    const lacksFaults = verdict?.reasons.some(({ code }) => code === 'fault-hit-nothing');
     if (lacksFaults && runs < MORE_RUNS) return verdictOf(file, MORE_RUNS);
     console.log(`\n${message}\n`);
     if (wayHere !== '') console.log(`To use these paths and commands, first run: cd ${wayHere}`);

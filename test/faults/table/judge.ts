@@ -4,9 +4,7 @@ import type { Result, Run } from './play.ts';
 import type { Noticed } from './symptoms.ts';
 
 /** The codes that say that a fault has hit nothing, and why. */
-const GAPS = ['fault-hit-nothing', 'no-request-hit', 'no-lie-told'];
-/** This one says that a search has found no moment for it. */
-const UNUSED = 'fault-kinds-unused';
+const GAPS = ['fault-hit-nothing', 'no-lie-told'];
 
 export interface Expected {
   readonly cell: Cell;
@@ -29,9 +27,7 @@ export function wrongSymptoms(result: Result | null, expected: Expected): string
   const stray = noticed.find(({ symptom }) => !allowed.has(symptom));
   const elsewhere = isAnywhere ? undefined : noticed.find(({ nodes }) => !nodes.includes('n2'));
   const absent = required.filter((symptom) => !noticed.some((one) => one.symptom === symptom));
-  const codes = result.gaps
-    .map(({ code }) => code)
-    .filter((code) => [...GAPS, UNUSED].includes(code));
+  const codes = result.gaps.map(({ code }) => code).filter((code) => GAPS.includes(code));
   const isCounted = result.runs.some((run) => countIn(run) > 0);
   return [
     stray && `it shows ${told(stray)}`,

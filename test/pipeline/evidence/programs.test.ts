@@ -29,7 +29,7 @@ slow.each([
   ['passed', ['schism: is fine'], { strict: true }],
   ['failed programs/linearizable', [...write, ...read(null)], {}],
   ['passed', [...write, ...read(1)], { ...pauseAt('2500ms'), strict: true }],
-  ['passed (history-no-read)', write, {}],
+  ['inconclusive history-no-read', write, {}],
   ['passed (history-no-read-after-fault)', [...write, ...read(1)], pauseAt('6s')],
   [
     'inconclusive history-no-read-after-fault',
@@ -38,7 +38,7 @@ slow.each([
   ],
   ['failed raft/election-safety', [`schism: ${leader}`], {}],
   ['failed raft/election-safety', [`schism: 2026/01/02 15:04:05 main.go:7: ${leader}`], {}],
-  ['passed (report-unread)', [`schism: now I am ${leader}`], {}],
+  ['inconclusive report-unread', [`schism: now I am ${leader}`], {}],
   ['passed', [`schism: now I am ${leader}`], { skip: ['programs/reports-are-read'] }],
 ])('%s: %j', async (expected, args, more) => {
   const programs = { app: { run: './print.mjs', count: 2, args } };
@@ -61,7 +61,7 @@ slow('checks that wait for a report are too few to be left by skip', async () =>
 
 slow.each([
   ['while it waits', '5s', write.slice(0, 1), 100, 2],
-  ['before the duration', '5m', write, 100, 2],
+  ['before the duration', '5m', [...write, ...read(1)], 100, 2],
   ['never', '5s', write, 1000, undefined],
 ])('a search counts a check that max_events ends %s', async (_, duration, args, events, open) => {
   const programs = { app: { run: './print.mjs', args } };

@@ -35,9 +35,9 @@ const programs: [string, string, Record<string, unknown>?][] = [
   ['inconclusive limit', `const fs = require('node:fs'); setTimeout(() => { ${overflow} }, 50);`],
   ['inconclusive not-started', idle, { ready: { port: 80 } }],
   ['inconclusive no-request-succeeded', serve('response.writeHead(500).end()'), { client }],
-  ['inconclusive check-no-request', serve('response.end()'), { checks: ['no-hang'] }],
+  ['inconclusive named-untested', serve('response.end()'), { checks: ['no-hang'] }],
   [
-    'inconclusive check-no-stop',
+    'inconclusive named-untested',
     serve('response.end()'),
     { client, checks: ['graceful-shutdown'] },
   ],
@@ -70,11 +70,7 @@ const programs: [string, string, Record<string, unknown>?][] = [
       .then(() => operation('write', 'x', 2, () => new Promise(() => {})));`,
     { duration: '500ms' },
   ],
-  [
-    'inconclusive check-no-request-after-fault',
-    serve('response.end()'),
-    { client, checks: ['recovery'] },
-  ],
+  ['inconclusive named-untested', serve('response.end()'), { client, checks: ['recovery'] }],
   [
     'inconclusive stops-without-faults',
     serve('setTimeout(() => response.writeHead(process.uptime() < 15 ? 200 : 503).end(), 9000)'),
@@ -109,7 +105,7 @@ const machine = (name: string, apply: string, clients: number) => ({
 const scenarios: [string, object][] = [
   ['inconclusive max-events', { ...raft, max_events: 3 }],
   ['inconclusive no-byzantine-tolerance', { ...raft, network_assumptions: { byzantine: true } }],
-  ['inconclusive no-request-hit', timeline({ at: '1ms', for: '1ms', 'error-reply': 'n1' })],
+  ['inconclusive fault-hit-nothing', timeline({ at: '1ms', for: '1ms', 'error-reply': 'n1' })],
   ['inconclusive fault-matched-no-node', timeline({ at: '1ms', crash: '{leader}' })],
   [
     'inconclusive fault-condition-unmet',

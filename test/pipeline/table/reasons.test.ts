@@ -31,7 +31,7 @@ slow.each(cases)('every entry point says: $expected', async ({ expected, options
     ...(options && { simulate: await inFolder(folder, () => library(simulate(given as never))) }),
   };
   // These only follow from the expected reason.
-  const consequences = / (?:nothing-decided|fault-hit-nothing)/g;
+  const consequences = /(?<!^inconclusive) (?:nothing-decided|fault-hit-nothing)/g;
   for (const [entry, verdict] of Object.entries(verdicts))
     expect.soft(verdict.replace(consequences, ''), entry).toBe(expected);
 });
@@ -88,7 +88,7 @@ slow('a search with time for one run is inconclusive', async () => {
     await library(search(path, { ...short, out })),
     await inFolder(folder, () => library(simulate({ faults: [], ...options, ...short } as never))),
   ];
-  expect(verdicts).toEqual(verdicts.map(() => 'inconclusive one-run'));
+  expect(verdicts).toEqual(verdicts.map(() => 'inconclusive search-cut'));
 });
 
 slow('every command waits for a program that is still stopping', async () => {

@@ -13,10 +13,6 @@ const always = (verdict: string): Cell => ({ lenient: verdict, strict: verdict }
 const passed = always('passed');
 const failed = (invariant: string): Cell => always(`failed ${invariant}`);
 const inconclusive = (gaps: string): Cell => always(`inconclusive ${gaps}`);
-const warning = (gaps: string): Cell => ({
-  lenient: `passed ${gaps}`,
-  strict: `inconclusive ${gaps}`,
-});
 
 /** Only `strict` asks for evidence of a built-in liveness invariant that the test does not name. */
 const FAULT_NEVER_COMES: Cell = {
@@ -74,7 +70,7 @@ export const verdicts: Record<Kind, Record<Behaviour, Row>> = {
     wrong: { all: failed('programs/linearizable') },
     'wrong behind an early warning': { all: failed('programs/linearizable after always/saved') },
     'never making progress': { all: inconclusive('no-checkable-operations no-request-succeeded') },
-    'never exercised': { all: warning('history-no-read') },
+    'never exercised': { all: inconclusive('history-no-read') },
     throwing: { all: failed('programs/no-uncaught-error') },
   },
   service: {

@@ -70,11 +70,11 @@ slow('the default search draws slow storage', async () => {
   expect(report).toMatch(/server waits: .* takes \d+ ms[^]*Needs slow_storage: server: /);
 });
 
-slow('a search without a reconnect has a gap, unless it is not strict', async () => {
+slow('a search without a reconnect warns, and only a strict one is inconclusive', async () => {
   const given = { faults: { pause: ['replica'] }, workload: steps('100 1 add edit1') };
   const gap = expect.stringContaining('no replica reconnected with unsaved edits');
-  expect(await search(given, 4)).toEqual([3, gap]);
-  expect(await search({ ...given, strict: false }, 4)).toEqual([0, gap]);
+  expect(await search(given, 4)).toEqual([0, gap]);
+  expect(await search({ ...given, strict: true }, 4)).toEqual([3, gap]);
   expect((await run({ workload: given.workload }))[0]).toBe(0);
 });
 

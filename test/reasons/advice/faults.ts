@@ -1,5 +1,5 @@
 /** The advice about faults that did not happen. */
-import { APP, IDLE, RAFT, run } from '../example.ts';
+import { APP, RAFT, run } from '../example.ts';
 import { withOneView } from '../examples/attacks.ts';
 import { app } from '../examples/programs.ts';
 import { CRASH } from '../examples/scenarios.ts';
@@ -7,7 +7,6 @@ import { fitting, gone, type Advice } from './row.ts';
 import { IDLE_PBFT, SLOW_NETWORK, STOPPING } from './scenarios.ts';
 
 const LYING = { at: '500ms', byzantine: 'n2', for: '1ms' };
-const ERRORS = { at: '1ms', for: '1ms' };
 const THREE_THAT_LIE = { ...RAFT, network_assumptions: { byzantine: true } };
 const AFTER_ELECTION = { when: 'leader elected', crash: 'n1' };
 
@@ -58,25 +57,6 @@ export const ofFaults: Advice = {
       'with a schedule that ends the run',
       run({ ...STOPPING, random_faults: { kinds: ['crashes'], every: '1h' } }),
       { omits: ['raise the duration'] },
-    ),
-  ],
-  'fault-kinds-unused': [
-    gone(
-      'in a single run',
-      run(
-        { ...APP, faults: ['break', 'pause'], programs: { app: { run: './app.cjs', count: 2 } } },
-        app(IDLE),
-      ),
-    ),
-  ],
-  'no-request-hit': [
-    fitting('without programs', run({ ...RAFT, faults: [{ ...ERRORS, 'error-reply': 'n1' }] }), {
-      omits: ['name the server', 'more time', 'more runs'],
-    }),
-    fitting(
-      'in a single run of programs',
-      run({ ...APP, faults: [{ ...ERRORS, 'error-reply': 'app' }] }, app(IDLE)),
-      { says: ['name the server'], omits: ['more runs'] },
     ),
   ],
   'no-byzantine-tolerance': [

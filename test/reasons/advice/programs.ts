@@ -1,6 +1,6 @@
 /** The advice about programs, services, the reports of a Raft, and `schism try`. */
 import { restarting, writing } from '../../pipeline/table/corrected-programs.ts';
-import { APP, IDLE, run, search, type Example, type Files } from '../example.ts';
+import { APP, IDLE, run, search, type Files } from '../example.ts';
 import { trying } from '../examples/entry-points.ts';
 import { electingItself, own, OWN } from '../examples/modules.ts';
 import { app, PAUSE, service, SERVICE } from '../examples/programs.ts';
@@ -38,10 +38,6 @@ function withAndWithoutClient(state: string, invariant: string): Case[] {
   ];
 }
 
-function checking(check: string, more: object = {}, files = ANSWERING): Example {
-  return run({ ...SERVICE, checks: [check], ...more }, files);
-}
-
 const SETUP: Files = { 'setup.cjs': '' };
 const KEY = ['--header', 'x-api-key: 1'];
 const LOGIN = ['--login', 'POST /login {}'];
@@ -59,7 +55,9 @@ export const ofPrograms: Advice = {
   'restart-undecided': [
     gone('in a search', search(2, { ...crashLoop.fields, max_events: 30 }, crashLoop.files)),
   ],
-  'check-ended-early': 'names its cause',
+  'check-ended-early': [
+    gone('with `skip`', run({ ...SERVICE, skip: ['service/no-hang'] }, service(''))),
+  ],
   'still-stopping': [
     stopping(
       { ...APP, faults: [{ at: '500ms', stop: 'app' }] },
@@ -107,7 +105,7 @@ export const ofPrograms: Advice = {
             module.exports = () => ({ receive() {}, observe: () => ({ decisions: [1] }) });`,
         },
       ),
-      { omits: ["runtime: 'node'"] },
+      { omits: ["runtime: 'node'", 'nothing-refused'] },
     ),
   ],
   unconfirmed: 'names no setting',
@@ -148,40 +146,7 @@ export const ofPrograms: Advice = {
       ),
     ),
   ],
-  'check-no-request': [
-    fitting('without a client', run({ ...APP, checks: ['no-hang'] }, ANSWERING), {
-      says: ['add a client'],
-    }),
-    fitting(
-      'with a client',
-      checking('no-hang', {}, { ...ANSWERING, 'client.mjs': 'export default async () => {};' }),
-      { says: ['let the client send'], omits: ['add a client'] },
-    ),
-  ],
-  'check-no-answer': [stopping({ ...SERVICE, checks: ['no-hang'] }, service(''))],
-  'check-no-request-after-fault': [
-    fitting('without faults', checking('recovery'), {
-      says: ['add faults'],
-      omits: ['raise the duration'],
-    }),
-    fitting(
-      'with a fault',
-      checking('recovery', { faults: [{ when: 'leader elected', pause: 'app' }] }),
-      {
-        omits: ['add faults'],
-      },
-    ),
-  ],
-  'check-no-answer-after-fault': 'names its cause',
   'stops-without-faults': 'names no setting',
-  'check-no-stop': [
-    fitting('without the fault', checking('graceful-shutdown'), { says: ['add the fault'] }),
-    fitting(
-      'with the fault',
-      checking('graceful-shutdown', { faults: [{ when: 'leader elected', stop: 'app' }] }),
-      { says: ['let the fault `stop` hit'], omits: ['add the fault', 'more runs'] },
-    ),
-  ],
   'write-invalid': [
     gone('with `skip`', run({ ...failingWrite.fields, ...SKIPPING_WRITES }, failingWrite.files)),
   ],
@@ -232,6 +197,5 @@ export const ofPrograms: Advice = {
       omits: ['Say how to log in'],
     }),
   ],
-  'routes-unknown': 'names no setting',
   'guesses-unserved': 'names its cause',
 };

@@ -12,7 +12,6 @@ const TWO_RUNS = 'run --jobs 1 --runs 2';
 
 export const ofSearches: Advice = {
   'no-runs': 'names its cause',
-  'one-run': 'names its cause',
   'max-events': 'names its cause',
   'expected-violation-missing': [
     fitting('in a single run', run(EXPECTING), {
@@ -110,7 +109,6 @@ export const ofSearches: Advice = {
   ],
   'regression-undecided': 'names its cause',
   'regression-unread': 'names no setting',
-  'regression-outdated': 'names its cause',
   'known-failure': 'names its cause',
   'known-not-seen': 'names its cause',
   'known-too-wide': 'names its cause',

@@ -157,8 +157,6 @@ export const ofWorkloads: Advice = {
   ],
   'no-saved': [gone('with saved()', run(replicas(ONE_EDIT)))],
   'order-unstated': 'names its cause',
-  'malformed-reply': 'names no setting',
-  'flag-mistyped': 'names its cause',
   'unanswered-after-fault': [gone('with a longer time limit', killedFor('30'))],
   'workload-undecided': 'names its cause',
 };

@@ -68,7 +68,7 @@ export const silentAfter = (ms: number): Example =>
 /** A client that waits 200 ms for a service with this handler. */
 export const impatient = (handler: string): Example =>
   run(
-    { ...SERVICE, duration: '3s', checks: ['no-hang'] },
+    { ...SERVICE, duration: '3s' },
     {
       ...service(handler),
       'client.mjs': `export default async () =>
@@ -110,5 +110,5 @@ export const ofBlindChecks: Examples = {
   'operation-left-open': lastWrite('() => {}'),
   'named-unchecked': namingHistory({ expect: 'standstill' }),
   'expected-violation-unseen': expecting('raft/leader-completeness', 'raft/election-safety'),
-  'finally-result-ignored': simulating({ finally: () => ['an order is lost'], ...STRICT }),
+  'finally-result-ignored': simulating({ finally: () => ({ lost: 1 }) }),
 };

@@ -96,11 +96,7 @@ export const ofEntryPoints: Examples = {
   },
 
   'workload-undecided': maelstrom(echoNode('never making progress')),
-  'flag-mistyped': maelstrom(echoNode('right'), '–-nemesis', 'partition'),
   'unanswered-after-fault': killedFor('2'),
-  'malformed-reply': maelstrom(
-    echoNode('right').replace('reply.echo =', 'if (body.msg_id !== 2) reply.echo ='),
-  ),
 
   'note-never-made': simulating({ finally: ({ noted }) => void noted('orders') }),
 
@@ -109,6 +105,5 @@ export const ofEntryPoints: Examples = {
   'batch-abandoned': brokenCampaign,
   'mutant-not-caught': () =>
     onSlowMachine('mutants --only vote-not-persisted --seeds 1 --budget 1ms -j1'.split(' ')),
-  'one-run': cutSearch,
   'search-cut': cutSearch,
 };

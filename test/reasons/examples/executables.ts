@@ -38,7 +38,7 @@ export const ofExecutables: Examples = {
     { ...APP, expect: { 'programs/no-uncaught-error': 'violates' } },
     { 'app.cjs': `setInterval(() => { ${DIFFERS} }, 100);` },
   ),
-  'routes-unknown': () => {
+  'only-health-check': () => {
     write({
       'server.c': SERVER,
       'compose.yaml': 'services: { app: { image: shop, ports: [8080] } }',

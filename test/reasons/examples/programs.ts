@@ -30,7 +30,6 @@ const crashLoop = restarting(Infinity);
 export const ofPrograms: Examples = {
   'requirement-no-operations': run({ ...APP, consistency_requirement: 'causal' }, app(IDLE)),
   'key-unused': run({ ...APP, retry: { max_attempts: 1 } }, app(IDLE)),
-  'fault-kinds-unused': search(2, { ...FOUR, faults: ['break'] }, app(IDLE)),
   'byzantine-not-a-host': run({ ...FOUR, network_assumptions: { byzantine: ['n1'] } }, app(IDLE)),
   'exited-before-faults': run(
     {
@@ -77,7 +76,7 @@ export const ofPrograms: Examples = {
   'unhandled-exception': run(
     APP,
     app(`process.on('uncaughtException', () => {}); ${IDLE}
-      setTimeout(() => { throw new TypeError('no order'); }, 10);`),
+      setTimeout(() => { throw new Error('no order'); }, 10);`),
   ),
   'value-only-in-code': run(
     { ...APP, always: './rules.mjs' },
@@ -89,12 +88,6 @@ export const ofPrograms: Examples = {
     },
   ),
   'write-invalid': run(failingWrite.fields, failingWrite.files),
-
-  'check-no-answer': run({ ...SERVICE, checks: ['no-hang'] }, service('')),
-  'check-no-answer-after-fault': run(
-    { ...SERVICE, checks: ['recovery'], faults: [PAUSE], duration: '3s' },
-    service('response.writeHead(503).end();'),
-  ),
 
   'history-no-read': operating([WRITE]),
   'history-writes-unread': operating([WRITE, "'read', 'y', async () => null"]),

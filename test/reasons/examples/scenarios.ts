@@ -106,5 +106,4 @@ export const ofScenarios: Examples = {
   }),
   'regression-unread': withKept('{'),
   'regression-undecided': withKept(regression('always/gone', {})),
-  'regression-outdated': withKept(regression('raft/election-safety', { faults: [CRASH] })),
 };

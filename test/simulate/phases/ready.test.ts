@@ -117,8 +117,8 @@ describe('a scenario file whose server listens after its duration', () => {
   file(
     'caller.mjs',
     `import { connect } from 'node:net';
-    const ask = () => connect(3000, 'api').on('error', () => setTimeout(ask, 300))
-      .end('GET / HTTP/1.0\\r\\n\\r\\n').resume();
+    const ask = () => connect(3000, 'api').on('error', () => {})
+      .on('close', () => setTimeout(ask, 300)).end('GET / HTTP/1.0\\r\\n\\r\\n').resume();
     ask();`,
   );
   const scenario = (api: string, faults: string) =>

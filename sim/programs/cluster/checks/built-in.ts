@@ -62,9 +62,13 @@ class Exits implements Monitor {
     this.judged = true;
     if (state.restartMs === null) return failedExit(state, node.id, world.eventIndex);
     this.supervised.afterEvent(world, index);
-    if (!this.supervised.hasFailedInService(index)) return null;
+    const why = this.supervised.unexcusedAt(index);
+    if (why === null) return null;
     const exit = failedExit(state, node.id, world.eventIndex);
-    const text = 'it had started, and its `restart` excuses only a failed start';
+    const text =
+      why === 'defect'
+        ? 'this error shows a defect, which its `restart` does not excuse'
+        : 'it had started, and its `restart` excuses only a failed start';
     return exit && { ...exit, facts: [...exit.facts, { text, node: node.id }] };
   }
 
@@ -80,7 +84,7 @@ class Exits implements Monitor {
 /** An uncaught error ends a simulated process, as it ends a real one. */
 export const noUncaughtError: Invariant = {
   id: 'programs/no-uncaught-error',
-  title: 'no program exits with an error, unless a supervisor restarts it',
+  title: 'no program exits with an error; a supervisor excuses any but a defect',
   source: 'Node.js: an uncaught error or rejection ends the process',
   canContinue: true,
   create: () => new Exits(),

@@ -1,5 +1,6 @@
 /** The key of a crash: its error and its function, without values, line numbers or other output. */
-import { aside, narrowedKey, NO_CATCH, NO_LISTENER, withoutValues } from '../../../engine/index.ts';
+import { aside, narrowedKey, NO_CATCH, NO_LISTENER } from '../../../engine/index.ts';
+import { showsDefect, withoutValues } from '../../../engine/index.ts';
 import type { Finding } from '../../../engine/index.ts';
 import type { End, Outputs, Process, Uncaught } from '../../machine/index.ts';
 import { hasReport } from '../reports/scan.ts';
@@ -118,9 +119,6 @@ export function uncaughtIdentity(program: string, uncaught: Uncaught, life?: Pro
   return { key, stack, aliases: [{ key: printed }], ...(lacksHandler && { lacksHandler }) };
 }
 
-/** These errors show a defect where they are made. Those of `fetch` only report a fault. */
-const DEFECT = /^(?:Assertion|Reference|Range|Type)Error\b(?!: (?:fetch failed|terminated))/;
-
 /**
  * The key that names what lacks a handler. Null if `printed`, the error and its function, suffices.
  *
@@ -142,7 +140,7 @@ function handlerKey(
     const emitter = aside(() => life.emittersOfUncaught?.()[index]) ?? null;
     return emitter && `${program}: ${NO_LISTENER} ${emitter}`;
   }
-  if (DEFECT.test(stack) || uncaught.assertion !== null) return null;
+  if (showsDefect(stack.split('\n', 1)[0]) || uncaught.assertion !== null) return null;
   const isOwnError = isMadeByUser(stack);
   // A package's error that ends a top-level `await` counts as thrown.
   if (origin !== 'rejection' && isOwnError) return null;
@@ -153,7 +151,7 @@ function handlerKey(
 }
 
 /** Whether the innermost call of a stack, apart from the runtime's, is in no package. */
-function isMadeByUser(stack: string): boolean {
+export function isMadeByUser(stack: string): boolean {
   const calls = [...stack.matchAll(/^ +at (?!async )(?:.* \()?(.+):\d+:\d+\)?$/gm)];
   const file = calls.map(([, name = '']) => name).find((name) => !RUNTIME_FILE.test(name));
   return file !== undefined && !file.includes('node_modules/');

@@ -1,8 +1,9 @@
 /** Notices an exception that ends a thread, a task or a callback, and leaves its process alive. */
-import { runFact } from '../../../engine/index.ts';
+import { runFact, showsDefect } from '../../../engine/index.ts';
 import type { Finding, Invariant, Monitor, RunFact, Warning } from '../../../engine/index.ts';
 import type { WarningSource, WorldView } from '../../../engine/index.ts';
 import { maskSecrets } from '../../../support/io/index.ts';
+import { isApplication, serverOf } from '../phases/processes.ts';
 import type { ProgramState } from '../protocol.ts';
 import { buriedExceptionIn, exceptionIn, exceptionOfStack, isHeading } from './exception-lines.ts';
 import type { PrintedException } from './exception-lines.ts';
@@ -23,7 +24,7 @@ interface Printed {
 }
 
 class Exceptions implements Monitor, WarningSource {
-  /** Whether an exception is a violation. Otherwise it is only tallied, for a warning. */
+  /** Whether every exception is a violation. Otherwise only a defect is, and the others warn. */
   readonly judged: boolean;
   private printed: (Printed | undefined)[] = [];
   private seen: readonly (Warning & { readonly key: string; readonly fact: RunFact })[] = [];
@@ -42,12 +43,12 @@ class Exceptions implements Monitor, WarningSource {
     }
     const { swallowed } = state.life.lastTick;
     if (state.said.length === 0 && swallowed === undefined) return null;
-    if (this.seen.length >= MOST_EXCEPTIONS) return null;
+    const isTested = isApplication(state.life) || serverOf(state.life)?.isUnderTest === true;
     const found =
       swallowed === undefined ? this.read(node, state.said) : [exceptionOfStack(swallowed)];
     for (const exception of found) {
       const finding = findingOf(exception, String(nodeIds[node]), eventIndex);
-      if (this.judged) return finding;
+      if (this.judged || (isTested && showsDefect(exception.error))) return finding;
       // Indexes, ports and times differ from run to run.
       const error = printable(exception.error).replaceAll(/\b(?:0x[\da-f]+|\d+)\b/g, '#');
       const text = error + placeText(exception);
@@ -116,14 +117,15 @@ function findingOf(exception: PrintedException, node: string, event: number): Fi
 }
 
 /**
- * A correct server may let a thread die with its connection. So this fails only a scenario that
- * names it, which makes it no longer `isOnDemand`.
+ * A correct server may let a thread die with its connection. So an exception that shows no defect
+ * fails only a scenario that names this check, which makes it no longer `isOnDemand`.
  */
 export const noUnhandledException: Invariant = {
   id: 'programs/no-unhandled-exception',
-  title: 'no exception ends a thread, a task or a callback',
+  title: 'no defect ends a thread, a task or a callback; if it is named, no exception does',
   source: 'what the runtimes print about such an exception',
   isOnDemand: true,
+  canContinue: true,
   create: () => new Exceptions(false),
   together: (_world, [chosen]) => new Exceptions(chosen?.isOnDemand !== true),
 };

@@ -5,6 +5,10 @@ import { isApplication, placeOf, stepAfter } from '../phases/processes.ts';
 import { showsReadiness } from '../phases/state.ts';
 import { programOn, type ProgramState } from '../protocol.ts';
 import { crashIdentity } from './crash-key.ts';
+import { exitKindOf } from './exit-kind.ts';
+
+/** Why a supervisor does not excuse an exit. */
+type Unexcused = 'defect' | 'in service';
 
 /** What is known of the latest process of a supervised node. */
 interface Watched {
@@ -13,11 +17,12 @@ interface Watched {
   readonly isReady: boolean;
   /** When it will have had its `min_uptime`; Infinity while a fault may hold up its start. */
   readonly upAt: number;
-  readonly exit: 'none' | 'excused' | 'in service';
+  readonly exit: 'none' | 'excused' | Unexcused;
 }
 
 /**
- * Under `only: 'start'`, an exit is excused until the process has started:
+ * No supervisor excuses a defect. Under `only: 'start'`, any other exit is excused until the
+ * process has started:
  *
  * 1. A server has started when it is ready.
  * 2. A worker, which never listens, has started after `min_uptime` without faults. After a fault,
@@ -46,10 +51,13 @@ export class SupervisedExits {
     const process = this.processes.get(node) as Watched;
     if (process.exit !== 'none') return;
     if (state.ended !== null && state.ended.code !== 0) {
-      const isExcused = !this.hasStarted(world, state, process);
-      this.set(node, { ...process, exit: isExcused ? 'excused' : 'in service' });
+      const usual = this.hasStarted(world, state, process) ? 'in service' : 'excused';
+      const kind = exitKindOf(state.ended, state.life.lastTick, world.lastFault !== null);
+      const exit = kind === 'defect' ? kind : usual;
+      this.set(node, { ...process, exit });
       const { key } = crashIdentity(state.program, state.ended, state.life.lastTick);
-      if (isExcused) this.facts = [...this.facts, runFact('exit-excused', maskSecrets(key))];
+      if (exit === 'excused')
+        this.facts = [...this.facts, runFact('exit-excused', maskSecrets(key))];
       return;
     }
     const minUptimeUs = placeOf(state.life).spec.role?.minUptimeUs;
@@ -62,9 +70,10 @@ export class SupervisedExits {
     }
   }
 
-  /** Whether the node's process has failed after its start, which `only: 'start'` forbids. */
-  hasFailedInService(node: number): boolean {
-    return this.processes.get(node)?.exit === 'in service';
+  /** Null unless the node's process has ended in a way that its supervisor does not excuse. */
+  unexcusedAt(node: number): Unexcused | null {
+    const exit = this.processes.get(node)?.exit;
+    return exit === 'defect' || exit === 'in service' ? exit : null;
   }
 
   fork(): SupervisedExits {

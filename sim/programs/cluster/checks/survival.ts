@@ -2,6 +2,7 @@
  * Lets a process survive an uncaught error that `known` accepts with `continue: true`, so that a
  * run can show what lies behind the crash. Only the simulated Node.js can do that.
  */
+import { showsDefect } from '../../../engine/index.ts';
 import type { AnyMessage, Effects, KnownEffects } from '../../../engine/index.ts';
 import type { Input, Moment, Outputs, Process, Uncaught } from '../../machine/index.ts';
 import { placeOf, stepAfter } from '../phases/processes.ts';
@@ -25,7 +26,7 @@ interface CrashCheck {
   /** Its message after the host's name. An entry of `known` may quote it. */
   readonly textOf: (stack: string) => string;
   /** False if it leaves an exit of this process to the supervisor. */
-  readonly applies: (state: Running) => boolean;
+  readonly applies: (state: Running, stack: string) => boolean;
 }
 
 const firstLine = (stack: string): string => stack.split('\n', 1).join('');
@@ -49,8 +50,10 @@ const CHECKS: readonly CrashCheck[] = [
   {
     invariant: 'programs/no-uncaught-error',
     textOf: crashText,
-    applies: ({ restartMs, life }) =>
-      restartMs === null || placeOf(life).spec.role?.minUptimeUs !== undefined,
+    applies: ({ restartMs, life }, stack) =>
+      restartMs === null ||
+      placeOf(life).spec.role?.minUptimeUs !== undefined ||
+      showsDefect(firstLine(stack)),
   },
 ];
 
@@ -65,14 +68,13 @@ export function takeSurviving(
   effects: Actions,
 ): Outputs {
   const { life } = state;
-  const checks = CHECKS.filter(
-    (one) => effects.mayGoOnAfter?.(one.invariant) && one.applies(state),
-  );
+  const checks = CHECKS.filter((one) => effects.mayGoOnAfter?.(one.invariant));
   if (checks.length === 0 || !canSurvive(state)) return takeInput(life, input, moment);
   const outputs = takeInput(life, input, { ...moment, survives: Infinity });
   for (const [index, uncaught] of (outputs.uncaught ?? []).entries()) {
     if (!uncaught.isSurvived) break;
-    if (!isAccepted(state, uncaught, checks, effects)) {
+    const reporting = checks.filter((one) => one.applies(state, uncaught.stack));
+    if (!isAccepted(state, uncaught, reporting, effects)) {
       life.undo?.();
       return takeInput(life, input, { ...moment, survives: index });
     }

@@ -4,8 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { inspect, stripVTControlCharacters, types } from 'node:util';
-import { isKeyedMessage, violationsIn } from '../../../rules/index.ts';
+import { inspect, stripVTControlCharacters } from 'node:util';
 import {
   NotSimulatedError,
   type Fact,
@@ -23,6 +22,7 @@ import { assertionText, hasGeneratedMessage, textOfDifference } from '../checks/
 import { programOn, programStates } from '../protocol.ts';
 import { executableView } from '../servers/view.ts';
 import { StandInFork, QuestionError } from './ask.ts';
+import { judgeResult, type Judged } from './final-result.ts';
 import { httpView } from './http-view.ts';
 import { serverOf } from './processes.ts';
 import { strict, viewOf, type StandInView } from './views.ts';
@@ -53,12 +53,9 @@ export type FinalTools<Name extends string = string> = Readonly<
 
 export type Finally = (tools: FinalTools) => unknown;
 
-export interface Called {
-  readonly finding: Finding | null;
+export interface Called extends Judged {
   /** The names for which `noted` had no value. */
   readonly unnoted: readonly string[];
-  /** What it has returned, if that passes but looks like a failure. */
-  readonly ignored?: string | undefined;
 }
 
 const NOT_OBSERVED =
@@ -78,8 +75,9 @@ export async function callFinally(
     // Strict comparisons and `sort` need a copy that belongs to this realm and is not frozen.
     return notes.map(([, , value]) => JSON.parse(JSON.stringify(value ?? null)) as unknown);
   };
+  const answers = new Set<unknown>();
   const tools = new Proxy<Record<string | symbol, unknown>>(
-    { ...viewsIn(world, programs), noted },
+    { ...viewsIn(world, programs, answers), noted },
     {
       get(all, name) {
         // `await` reads `then` of whatever `finally` returns.
@@ -93,13 +91,7 @@ export async function callFinally(
   const mark = latestBug();
   try {
     const result = await check(tools as FinalTools);
-    const fails = result === false || typeof result === 'string';
-    const message =
-      typeof result === 'string' && result !== ''
-        ? `finally: ${result}`
-        : `finally returned ${JSON.stringify(fails && result)}`;
-    const finding = fails ? { message, facts: [] } : keyedFinding(result);
-    return { finding, unnoted: [...unnoted], ignored: finding ? undefined : likeFailure(result) };
+    return { ...judgeResult(result, answers), unnoted: [...unnoted] };
   } catch (error) {
     const isMistake = error instanceof QuestionError || nameOf(error) === 'ReferenceError';
     if (isMistake || error instanceof NotSimulatedError) throw error;
@@ -109,31 +101,17 @@ export async function callFinally(
   }
 }
 
-/** Any other value passes, because a short `finally` may return the result of its last query. */
-function keyedFinding(result: unknown): Finding | null {
-  const items = [result].flat();
-  if (!items.some((one) => isKeyedMessage(one) && Object.keys(one).length === 2)) return null;
-  const [first, ...others] = items
-    .filter((one) => typeof one === 'string' || isKeyedMessage(one))
-    .flatMap((one) => violationsIn(one, ''))
-    .map(({ key, message }) => ({ key, message: `finally: ${message}`, facts: [] }));
-  return first === undefined ? null : { ...first, others };
-}
-
-function likeFailure(result: unknown): string | undefined {
-  const items = [result].flat();
-  if (items.some((one) => types.isNativeError(one))) return 'an error';
-  if (items.some(isKeyedMessage)) return 'a violation with further fields';
-  if (items.includes(false)) return 'a list with false';
-  return items.some((one) => typeof one === 'string') ? 'a list of strings' : undefined;
-}
-
-function viewsIn(world: World, programs: ProgramsConfig): Record<string, object> {
+/** `answers` gets what their methods return. */
+function viewsIn(
+  world: World,
+  programs: ProgramsConfig,
+  answers: Set<unknown>,
+): Record<string, object> {
   const views = Object.entries(programs).flatMap(([name, config]) =>
     hostNames({ [name]: config }).flatMap((host) => {
       if (config.run === 'http') {
         const node = world.nodes[world.nodeIds.indexOf(host)];
-        return [[host, strict(httpView(node), host)] as const];
+        return [[host, strict(httpView(node), host, answers)] as const];
       }
       // A peer answers for a machine that was destroyed.
       const indexes = [host, ...(world.config.peersOf?.(host) ?? [])].map((id) =>
@@ -149,7 +127,7 @@ function viewsIn(world: World, programs: ProgramsConfig): Record<string, object>
         life && isOnLinux(life)
           ? executableView(world, index, serverOf(life))
           : viewOf(config.run, asking);
-      return view === null ? [] : [[host, strict(view, host)] as const];
+      return view === null ? [] : [[host, strict(view, host, answers)] as const];
     }),
   );
   return Object.fromEntries(views);

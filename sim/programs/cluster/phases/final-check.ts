@@ -155,7 +155,7 @@ class Ending implements Monitor {
   judged = false;
   private alarms: Alarms | undefined;
   private unnoted: readonly string[] = [];
-  private ignored: string | undefined;
+  private ignored: RunFact | undefined;
   private readonly outcomeOf: (world: World) => Outcome | undefined;
 
   constructor(outcomeOf: Ending['outcomeOf']) {
@@ -184,7 +184,7 @@ class Ending implements Monitor {
   }
 
   tallied(): RunFact[] {
-    const ignored = this.ignored === undefined ? [] : [runFact('result-ignored', this.ignored)];
+    const ignored = this.ignored === undefined ? [] : [this.ignored];
     return [...this.unnoted.map((name) => runFact('unnoted', name)), ...ignored];
   }
 

@@ -1,4 +1,5 @@
 /** The objects that `finally` gets for the stand-ins. They call `stand-ins/questions.ts`. */
+import { types } from 'node:util';
 import type { Plain } from '../../../engine/index.ts';
 import { redisView, type EtcdView, type MongodbView, type NatsView } from '../../stand-ins/host.ts';
 import type { ExecutableView } from '../servers/view.ts';
@@ -79,11 +80,25 @@ const views: Readonly<Record<string, (ask: Ask) => object>> = {
 export const viewOf = (standIn: string, asking: () => Ask): object | null =>
   Object.hasOwn(views, standIn) ? (views[standIn]?.(asking()) ?? null) : null;
 
-/** Reading a member that the view lacks is a mistake of the test. */
-export function strict(view: object, host: string): object {
+/** Reading a member that the view lacks is a mistake of the test. `answers` gets all results. */
+export function strict(view: object, host: string, answers: Set<unknown>): object {
+  const noting = (method: (...given: unknown[]) => unknown, ...given: unknown[]): unknown => {
+    const result = method.apply(view, given);
+    answers.add(result);
+    if (!types.isPromise(result)) return result;
+    // The caller handles a rejection.
+    result.then(
+      (answer) => answers.add(answer),
+      () => {},
+    );
+    return result;
+  };
   return new Proxy(view, {
     get(_, name) {
       const member: unknown = Reflect.get(view, name);
+      if (typeof member === 'function' && name !== 'constructor') {
+        return noting.bind(null, member as () => unknown);
+      }
       if (member !== undefined || typeof name === 'symbol' || name === 'then') return member;
       throw new QuestionError(`${host} has no ${name}; it has ${Object.keys(view).join(', ')}`);
     },

@@ -63,6 +63,8 @@ export class Instance extends EventLoop implements Running {
   /** The state of the main file's evaluation, including its top-level `await`s. */
   private main: 'not started' | 'running' | 'over' = 'not started';
   private hasEmittedBeforeExit = false;
+  /** The uncaught error whose handlers are running. */
+  private offered: { readonly error: unknown } | null = null;
 
   constructor(startOptions: StartOptions, world: World) {
     super(startOptions.seed);
@@ -100,7 +102,7 @@ export class Instance extends EventLoop implements Running {
     if (this.end !== null) return;
     runtime.onUncaught?.(promise);
     try {
-      if (this.catches(error, origin)) return this.noteSwallowed(error);
+      if (this.offer(error, () => this.catches(error, origin))) return;
       this.failUnhandled(error, origin === 'unhandledRejection' ? 'rejection' : 'throw');
     } catch (second) {
       this.hangUp({ code: 7, error: stackOf(second) });
@@ -129,6 +131,17 @@ export class Instance extends EventLoop implements Running {
     this.startOptions.onFatal?.(error);
     this.finish({ code: 1, error: uncaught.stack });
   }
+  /** `handle` calls the program's handlers. They swallow the error if they take it, or exit. */
+  private offer(error: unknown, handle: () => boolean): boolean {
+    this.offered = { error };
+    try {
+      const isTaken = handle();
+      if (isTaken) this.noteSwallowed(error);
+      return isTaken;
+    } finally {
+      this.offered = null;
+    }
+  }
   private noteSwallowed(error: unknown): void {
     try {
       this.world.swallow?.(stackOf(error));
@@ -146,12 +159,13 @@ export class Instance extends EventLoop implements Running {
   /** Called if a rejected promise has no handler after all nextTick callbacks and microtasks. */
   rejected(reason: unknown, promise: unknown): void {
     this.nextTick(() => {
-      if (emit('unhandledRejection', reason, promise)) this.noteSwallowed(reason);
-      else this.fail(reason, 'unhandledRejection', promise);
+      if (this.offer(reason, () => emit('unhandledRejection', reason, promise))) return;
+      this.fail(reason, 'unhandledRejection', promise);
     }, []);
   }
   exit(code: number): never {
     runtime.onExit?.();
+    if (this.offered !== null) this.noteSwallowed(this.offered.error);
     this.finish({ code });
     throw EXIT;
   }

@@ -1,24 +1,29 @@
-/** The checks for HTTP services that `checks` turns on. They need no rule and no `observe`. */
+/** The checks for HTTP services that a `client` turns on. They need no rule and no `observe`. */
 import { LEAST_HANG_US, runFact, withoutValues } from '../../../../engine/index.ts';
 import type { RunFact, ServiceLack } from '../../../../engine/index.ts';
 import { crashIdentity } from '../crash-key.ts';
+import { noUncaughtError } from '../built-in.ts';
+import type { ProgramState } from '../../protocol.ts';
+import { exitKindOf, type ExitKind } from '../exit-kind.ts';
 import { serviceCrashText } from '../survival.ts';
 import type { Finding, Invariant, NodeView, World } from '../../../../engine/index.ts';
-import { SERVICE_CHECKS, type ServiceCheck } from '../../../../scenario/index.ts';
-import { stopSignalOf } from '../../phases/processes.ts';
+import { namedKindsOf, SERVICE_CHECKS } from '../../../../scenario/index.ts';
+import type { ServiceCheck, Wanted } from '../../../../scenario/index.ts';
+import { placeOf, stopSignalOf } from '../../phases/processes.ts';
 import { isCalm, isHeldUp, isLastStopped } from '../hangs.ts';
-import { recoveryUs, SLOW_US } from '../progress.ts';
+import { lateUs, recoveryUs, SLOW_US } from '../progress.ts';
 import { namingHalfOpen } from '../stuck.ts';
 import { seconds, ServiceMonitor, stateOf } from './monitor.ts';
 import type { Seen } from './monitor.ts';
 import { Recovery } from './recovery.ts';
+import { kindOf, writes } from './routes.ts';
 
 /** An error this far into an outage is a retry budget that has run out. */
 const GIVING_UP_US = 10_000_000;
 
 /**
  * Under a supervisor, a deliberate exit is a way to recover, and so is failing to start while a
- * dependency is down, or giving up in a long outage. Other uncaught errors are not.
+ * dependency is down, or giving up in a long outage. A defect or another uncaught error is not.
  */
 class NoExit extends ServiceMonitor {
   get judged(): boolean {
@@ -44,17 +49,35 @@ class NoExit extends ServiceMonitor {
     if (state.ended === null) return null;
     const { code, error } = state.ended;
     const { hasListened, isFirst } = process;
-    const isDeliberate = error === undefined;
     if (!(hasListened || (isFirst && code !== 0))) return null;
+    const kind = exitKindOf(state.ended, state.life.lastTick, world.lastFault !== null);
+    if (!this.covers(state, kind, hasListened)) return null;
     const hasGivenUp = world.faultsPending > 0 && world.now - world.lastFaultAt >= GIVING_UP_US;
-    if ((isDeliberate || hasGivenUp) && state.restartMs !== null) return null;
+    const isExcusable = kind === 'deliberate' || (kind === 'unhandled' && hasGivenUp);
+    if (isExcusable && state.restartMs !== null) return null;
     const { id } = node;
-    const message = isDeliberate
-      ? `${id} exits with code ${code}, and nothing restarts it`
-      : `${id} ${serviceCrashText(error)}`;
-    const facts = isDeliberate ? [] : [{ text: error, node: id, event: world.eventIndex }];
+    const why = state.restartMs === null ? ', and nothing restarts it' : ' after a defect';
+    const message =
+      error === undefined
+        ? `${id} exits with code ${code}${why}`
+        : `${id} ${serviceCrashText(error)}`;
+    const facts = error === undefined ? [] : [{ text: error, node: id, event: world.eventIndex }];
     const identity = crashIdentity(state.program, state.ended, state.life.lastTick, state.life);
     return { message, facts, witness: { node: id }, ...identity, endsRun: true };
+  }
+
+  protected covers(_state: ProgramState, _kind: ExitKind, _hasListened: boolean): boolean {
+    return true;
+  }
+}
+
+/** It leaves an exit to `programs/no-uncaught-error` where it can, so that `known` needs one id. */
+class NoOtherExit extends NoExit {
+  protected override covers(state: ProgramState, kind: ExitKind, hasListened: boolean): boolean {
+    const { ready, minUptimeUs } = placeOf(state.life).spec.role ?? {};
+    if (!hasListened || ready === 'exit') return false;
+    if (state.restartMs === null) return state.ended?.code === 0;
+    return kind === 'unhandled' && minUptimeUs === undefined;
   }
 }
 
@@ -89,7 +112,7 @@ class NoHang extends ServiceMonitor {
   }
 
   /** The oldest open request, and since when it has been open with no fault active. */
-  private oldest(world: World) {
+  protected oldest(world: World) {
     const all = [...this.processes].flatMap(([node, { open }]) =>
       open.map((request) => ({ ...request, node: world.nodeIds[node] as string })),
     );
@@ -116,6 +139,18 @@ class NoHang extends ServiceMonitor {
       witness: { node, request: text },
       key: withoutValues(`${node} ${text}`),
     };
+  }
+}
+
+/** A read that waits as long without faults may be a long poll, and only the user knows that. */
+class NoHangOfFault extends NoHang {
+  isExcusedBy(calm: NoHangOfFault, world: World): boolean {
+    const hung = this.oldest(world);
+    if (hung === undefined || writes(hung)) return false;
+    const waiting = [...calm.processes.values()].flatMap(({ open }) => open);
+    return waiting.some(
+      (one) => kindOf(0, one) === kindOf(0, hung) && world.now - one.at >= lateUs(world),
+    );
   }
 }
 
@@ -166,21 +201,44 @@ class GracefulShutdown extends ServiceMonitor {
   }
 }
 
+/** The title of each check, its monitor if `checks` lists it, and its monitor as a default. */
 const CHECKS = {
-  'no-exit': ['no process exits', NoExit],
-  recovery: ['the service answers again after the last fault', Recovery],
-  'no-hang': ['no request hangs', NoHang],
-  'graceful-shutdown': ['SIGTERM drops no request in flight', GracefulShutdown],
+  'no-exit': ['no process exits', NoExit, NoOtherExit],
+  recovery: ['the service answers again after the last fault', Recovery, Recovery],
+  'no-hang': ['no request hangs', NoHang, NoHangOfFault],
+  'graceful-shutdown': ['SIGTERM drops no request in flight', GracefulShutdown, GracefulShutdown],
 } as const satisfies Record<ServiceCheck, unknown>;
 
-export function serviceChecks(names: readonly ServiceCheck[]): Invariant[] {
-  const isChosen = SERVICE_CHECKS.some((name) => !names.includes(name));
-  return [...new Set(names)].map((name) => {
-    const [title, Check] = CHECKS[name];
-    const id = `service/${name}`;
-    const check = { id, title, source: '`checks`', create: () => new Check(id, isChosen) };
-    if (name === 'no-exit') return { ...check, canContinue: true };
-    const waitsForProgress = name === 'recovery' || name === 'no-hang';
-    return waitsForProgress ? namingHalfOpen({ ...check, waitsForProgress }) : check;
-  });
+function serviceCheck(name: ServiceCheck, isListed: boolean): Invariant {
+  const [title, Listed, Default] = CHECKS[name];
+  const id = `service/${name}`;
+  const create = () => (isListed ? new Listed(id) : new Default(id));
+  const check = { id, title, source: 'what clients expect of a service', create };
+  if (name === 'no-exit') return { ...check, canContinue: true };
+  const waitsForProgress = name === 'recovery' || name === 'no-hang';
+  return waitsForProgress ? namingHalfOpen({ ...check, waitsForProgress }) : check;
+}
+
+/** Those that `checks` lists. */
+export function serviceChecks(listed: readonly ServiceCheck[]): Invariant[] {
+  return [...new Set(listed)].map((name) => serviceCheck(name, true));
+}
+
+export function otherServiceChecks(listed: readonly ServiceCheck[]): Invariant[] {
+  const others = SERVICE_CHECKS.filter((name) => !listed.includes(name));
+  return others.map((name) => serviceCheck(name, false));
+}
+
+/** The ids of the checks that a test has by default. */
+export function defaultServiceIds(wanted: Wanted): string[] {
+  const { client, skip = [], faults = [], allowed_faults: allowed = [] } = wanted;
+  if (client === undefined) return [];
+  const stops = namedKindsOf(allowed).includes('stop') || faults.some((one) => 'stop' in one);
+  const isOn: Record<ServiceCheck, boolean> = {
+    'no-exit': !skip.includes(noUncaughtError.id),
+    recovery: true,
+    'no-hang': true,
+    'graceful-shutdown': stops,
+  };
+  return SERVICE_CHECKS.filter((name) => isOn[name]).map((name) => `service/${name}`);
 }

@@ -34,12 +34,9 @@ export abstract class ServiceMonitor implements Monitor {
   protected hasRequests = false;
   protected hasAnswers = false;
   private readonly id: string;
-  private readonly isChosen: boolean;
 
-  /** `isChosen`: the user picked this check, rather than turning on all of them. */
-  constructor(id: string, isChosen: boolean) {
+  constructor(id: string) {
     this.id = id;
-    this.isChosen = isChosen;
   }
 
   abstract readonly judged: boolean;
@@ -47,11 +44,9 @@ export abstract class ServiceMonitor implements Monitor {
   /** Null if the check had something to judge, even if it could not decide. */
   protected abstract lack(world: World): ServiceLack | null;
 
-  /** With all checks on, one that the test gives no occasion is untested, but not inconclusive. */
   tallied(world: World): RunFact[] {
     const lack = this.lack(world);
-    if (lack === null || (!this.isChosen && lack !== 'answer' && lack !== 'late-answer')) return [];
-    return [runFact('check-lacks', { invariant: this.id, lack })];
+    return lack === null ? [] : [runFact('check-lacks', { invariant: this.id, lack })];
   }
 
   afterEvent(world: World, node: number): Finding | null {

@@ -1,10 +1,11 @@
 /** The check that a request that has succeeded does so again within the recovery time. */
-import { runFact, type ServiceLack } from '../../../../engine/index.ts';
+import { runFact, withoutValues, type ServiceLack } from '../../../../engine/index.ts';
 import type { Finding, NodeView, RunFact, World } from '../../../../engine/index.ts';
+import { maskSecrets } from '../../../../support/io/index.ts';
 import { isCalm } from '../hangs.ts';
 import { lateUs, recoveryUs, SLOW_US } from '../progress.ts';
 import { seconds, ServiceMonitor, stateOf, type Seen } from './monitor.ts';
-import { isConnected, isFailure, kindOf, mayBeIntended, type Route } from './routes.ts';
+import { isConnected, isFailure, kindOf, mayBeIntended, writes, type Route } from './routes.ts';
 
 /** A rare request may fail once or twice at random. */
 const LEAST_FAILURES = 3;
@@ -29,6 +30,8 @@ export class Recovery extends ServiceMonitor {
   private askedAt = -1;
   /** Since when the node of the last success has not listened: it only serves old connections. */
   private drainsSince: number | null = null;
+  /** The first success of a request that writes, or else the first failure before any fault. */
+  private ofWrites: RunFact | null = null;
 
   protected lack(world: World): ServiceLack | null {
     if (!this.hasRequests) return 'request';
@@ -38,7 +41,7 @@ export class Recovery extends ServiceMonitor {
   }
 
   protected afterTick(
-    { now }: World,
+    { now, lastFault }: World,
     node: NodeView,
     requests: readonly Seen[],
     left: readonly Seen[],
@@ -52,8 +55,18 @@ export class Recovery extends ServiceMonitor {
     for (const request of [...requests.filter(({ outcome }) => outcome !== 'open'), ...left]) {
       this.askedAt = Math.max(this.askedAt, request.at);
       for (const isKind of [false, true]) this.note(index, request, isKind);
+      if (writes(request)) this.noteWrite(request, lastFault === null);
     }
     return null;
+  }
+
+  private noteWrite({ text, outcome: status }: Seen, isBeforeFaults: boolean): void {
+    if (typeof status !== 'number') return;
+    if (status < 400) this.ofWrites = 'write-request-succeeded';
+    else if (isBeforeFaults && this.ofWrites === null) {
+      const request = withoutValues(maskSecrets(text.replace(/\?.*/, '')));
+      this.ofWrites = runFact('write-request-failed', { request, status });
+    }
   }
 
   /** Updates the route of this very request, or of its kind. */
@@ -114,11 +127,13 @@ export class Recovery extends ServiceMonitor {
       .filter(([route, { at }]) => now - at >= SLOW_US && (route?.workedAt ?? -1) < lastFaultAt);
   }
 
-  /** The nodes that have not listened for at least `us`. */
+  /** The nodes that have not listened for at least `us`. A job may close a port that nobody uses. */
   private closed({ nodes, now }: World, us = 0): number[] {
-    return [...this.closedSince].flatMap(([node, since]) =>
-      since === null || now - since < us || nodes[node]?.isDestroyed === true ? [] : [node],
-    );
+    return [...this.closedSince].flatMap(([node, since]) => {
+      if (since === null || now - since < us || nodes[node]?.isDestroyed === true) return [];
+      const isDone = stateOf(nodes[node])?.ended?.code === 0;
+      return isDone && ![...this.routes.values()].some((one) => one.node === node) ? [] : [node];
+    });
   }
 
   private isInDoubt(world: World): boolean {
@@ -159,7 +174,8 @@ export class Recovery extends ServiceMonitor {
   override tallied(world: World): RunFact[] {
     const dead = world.lastFault === null ? this.dead(world) : [];
     const route = dead.find(({ kind, isKind }) => isKind && !this.unreliable.has(kind));
-    return route ? [runFact('stopped-without-faults', failureText(route))] : super.tallied(world);
+    if (route) return [runFact('stopped-without-faults', failureText(route))];
+    return [...super.tallied(world), ...(this.ofWrites === null ? [] : [this.ofWrites])];
   }
 
   /** Overtime stops as soon as the service has recovered. */

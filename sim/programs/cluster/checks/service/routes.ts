@@ -17,10 +17,11 @@ export interface Route {
 }
 
 /** Requests that differ only in their ids are of the same kind. */
-export const kindOf = (node: number, { text }: Seen): string =>
+export const kindOf = (node: number, { text }: Pick<Seen, 'text'>): string =>
   `any ${node} ${text.replace(/\?.*/, '').replaceAll(/[^/]*\d[^/]*/g, '')}`;
 
-const writes = ({ text }: Seen) => !/^(?:GET|HEAD|OPTIONS) /.test(text);
+export const writes = ({ text }: Pick<Seen, 'text'>): boolean =>
+  !/^(?:GET|HEAD|OPTIONS) /.test(text);
 
 export const isConnected = ({ needs }: Route, { repliers }: Seen): boolean =>
   needs.length > 0 && needs.every((server) => repliers.includes(server));
