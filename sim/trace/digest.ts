@@ -35,7 +35,7 @@ export class Digest implements Observer {
 }
 
 /** A message is hashed when it is sent and when it arrives. A frozen one can be cached. */
-function hashOf(payload: Payload): number {
+export function hashOf(payload: Payload): number {
   if (payload === null) return 0;
   return Object.isFrozen(payload) ? keptContentHash(payload) : contentHash(payload);
 }

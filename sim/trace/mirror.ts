@@ -12,7 +12,8 @@ import {
 import { addChild, childOf, removeChild } from './children.ts';
 import { own, same } from './own.ts';
 import { editOf, inOrder, newPart, partsOf, unsettle } from './part.ts';
-import type { Edit, Part } from './part.ts';
+import type { Part } from './part.ts';
+import type { Patch } from './format.ts';
 import { comparerOf, STEADY } from './compiled-comparer.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -21,7 +22,7 @@ export class Mirror {
   /** The node as it was at the last update. */
   readonly root: Part;
   /** The patches of each list or object that changed, outer ones before inner ones. */
-  private readonly groups: Edit[][] = [];
+  private readonly groups: Patch[][] = [];
 
   constructor(node: NodeView) {
     const { status, incarnation } = node;
@@ -30,18 +31,18 @@ export class Mirror {
   }
 
   /** Updates the copy and returns the patches, or null if nothing changed. */
-  update({ status, incarnation, state }: NodeView): Edit[] | null {
+  update({ status, incarnation, state }: NodeView): Patch[] | null {
     const { groups } = this;
     this.compareInside(this.root, { status, incarnation, state }, true);
     // The order is immer's, and part of the format: the last group first.
     const patches = groups.pop();
     if (patches === undefined) return null;
-    while (groups.length > 0) for (const patch of groups.pop() as Edit[]) patches.push(patch);
+    while (groups.length > 0) for (const patch of groups.pop() as Patch[]) patches.push(patch);
     return patches;
   }
 
   /** Returns a patch if the part must be replaced as a whole. */
-  compare(part: Part, found: unknown, mayChange: boolean): Edit | null {
+  compare(part: Part, found: unknown, mayChange: boolean): Patch | null {
     const isInPlace = part.isMutable && mayChange && found === part.value;
     if (isInPlace && this.compareInside(part, found as object, true)) return null;
     if (found === part.source && part.source?.version === part.version) return null;
@@ -90,7 +91,7 @@ export class Mirror {
     if (changes.length === 0) return;
     const place = this.groups.length;
     const gone: Part[] = [];
-    let patches: Edit[] | null = null;
+    let patches: Patch[] | null = null;
     for (const { key, value, inside } of changes) {
       const part = childOf(whole, key);
       if (value !== undefined) {
@@ -124,14 +125,14 @@ export class Mirror {
     part.isMutable = isMutable;
     part.byKey = null;
     if (patches === null) return true;
-    for (let i = groups.length; i > place; i--) groups[i] = groups[i - 1] as Edit[];
+    for (let i = groups.length; i > place; i--) groups[i] = groups[i - 1] as Patch[];
     groups[place] = patches;
     return true;
   }
 
   private compareItems(whole: Part, list: readonly unknown[], mayChange: boolean) {
     const parts = partsOf(whole);
-    let patches: Edit[] | null = null;
+    let patches: Patch[] | null = null;
     const first = whole.isMutable ? 0 : commonLength(whole.value as unknown[], list);
     const common = Math.min(parts.length, list.length);
     for (let i = first; i < common; i++) {
@@ -149,7 +150,7 @@ export class Mirror {
   /** Matches fields by position while their order is unchanged, and then by name. */
   private compareFields(whole: Part, fields: Fields, mayChange: boolean) {
     const parts = partsOf(whole);
-    let patches: Edit[] | null = null;
+    let patches: Patch[] | null = null;
     let rest: Map<Part['key'], Part> | null = null;
     let count = 0;
     for (const key in fields) {
@@ -195,7 +196,7 @@ function canApply(whole: Part | undefined, changes: readonly PlainChange[]): boo
   );
 }
 
-function removal(part: Part): Edit {
+function removal(part: Part): Patch {
   return editOf('remove', part, undefined, part.value);
 }
 
@@ -211,7 +212,7 @@ function commonLength(one: readonly unknown[], other: readonly unknown[]): numbe
   return length;
 }
 
-function appended(patches: Edit[] | null, patch: Edit | null): Edit[] | null {
+function appended(patches: Patch[] | null, patch: Patch | null): Patch[] | null {
   if (patch === null) return patches;
   if (patches === null) return [patch];
   patches.push(patch);

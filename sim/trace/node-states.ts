@@ -1,15 +1,14 @@
 /** The recorder's view of the nodes' states: patches for each event, and snapshots. */
 import { contentHash, EventKind } from '../engine/index.ts';
 import type { NodeView, PendingEvent, World } from '../engine/index.ts';
-import type { RecordedEvent } from './file/pack-event.ts';
-import { SnapshotPacker } from './file/pack-snapshot.ts';
+import type { Snapshot, TracedNode, TraceEvent } from './format.ts';
 import { Mirror } from './mirror.ts';
 import { own } from './own.ts';
+import { contentOf } from './part.ts';
 
 export class NodeStates {
   private readonly world: World;
   private readonly mirrors: readonly Mirror[];
-  private readonly snapshots = new SnapshotPacker();
   private readonly hostFacts = new Set<Readonly<Record<string, string>>>();
 
   constructor(world: World) {
@@ -24,15 +23,14 @@ export class NodeStates {
     return Object.fromEntries([...this.hostFacts].flatMap((facts) => Object.entries(facts)));
   }
 
-  /** The bytes are valid until the next call. */
-  snapshot(): Uint8Array {
-    const roots = this.mirrors.map(({ root }) => root);
-    return this.snapshots.pack(this.world.eventIndex, roots);
+  snapshot(): Snapshot {
+    const nodes = this.mirrors.map(({ root }) => contentOf(root) as TracedNode);
+    return { index: this.world.eventIndex, nodes };
   }
 
   /** A handler changes only its own node. A fault, the start-up and a driver can change any. */
-  changes({ actor, kind }: PendingEvent): RecordedEvent['changes'] {
-    let changes: RecordedEvent['changes'];
+  changes({ actor, kind }: PendingEvent): TraceEvent['changes'] {
+    let changes: TraceEvent['changes'];
     const { isStarting, driver } = this.world;
     const mayChangeAny = kind === EventKind.fault || isStarting || driver !== undefined;
     const to = mayChangeAny ? this.mirrors.length : Math.min(actor + 1, this.mirrors.length);

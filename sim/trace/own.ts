@@ -8,16 +8,25 @@ type Fields = Readonly<Record<string, unknown>>;
  * plain data, and undefined fields are dropped.
  */
 export function own(value: unknown): Plain {
+  return copyOf(value, true);
+}
+
+/** Like `own`, but it also copies frozen parts, which may hold forkable values. */
+export function plainCopy(value: unknown): Plain {
+  return copyOf(value, false);
+}
+
+function copyOf(value: unknown, sharesFrozen: boolean): Plain {
   if (typeof value !== 'object' || value === null) return scalar(value ?? null);
-  if (isForkable(value)) return own(value.toPlain());
-  if (Object.isFrozen(value) && isPlain(value)) return value as Plain;
-  if (Array.isArray(value)) return value.map(own);
+  if (isForkable(value)) return copyOf(value.toPlain(), sharesFrozen);
+  if (sharesFrozen && Object.isFrozen(value) && isPlain(value)) return value as Plain;
+  if (Array.isArray(value)) return value.map((item) => copyOf(item, sharesFrozen));
   const copy: Record<string, Plain> = {};
   for (const field in value) {
     const content = (value as Fields)[field];
     if (content === undefined) continue;
-    if (field === '__proto__') define(copy, own(content));
-    else copy[field] = own(content);
+    if (field === '__proto__') define(copy, copyOf(content, sharesFrozen));
+    else copy[field] = copyOf(content, sharesFrozen);
   }
   return copy;
 }

@@ -1,12 +1,6 @@
 /** A mirror's copy of a node's state: a tree of parts, expanded only as deep as needed. */
 import { isObject, type Forkable } from '../engine/index.ts';
-import { Cached } from './file/packer.ts';
 import type { Patch } from './format.ts';
-
-/** A patch as the recorder builds it. Its path may be cached. */
-export interface Edit extends Omit<Patch, 'path'> {
-  readonly path: Patch['path'] | Cached<Patch['path']>;
-}
 
 /** A field or an item as it was at the last update. */
 export interface Part {
@@ -29,12 +23,6 @@ export interface Part {
   /** The number of comparisons with the same fields, and the compiled comparer for them. */
   steady: number;
   comparer: Comparer | null;
-  /** Null until the part is replaced, because many parts are only added and removed. */
-  path: Cached<Patch['path']> | null;
-  /** Its offset from its parent's start in the last snapshot, or -1. */
-  offset: number;
-  /** Its size in the last snapshot, or 0 if it has changed since. */
-  size: number;
 }
 
 /**
@@ -42,11 +30,11 @@ export interface Part {
  * undefined, without any effect, if the object's fields differ from its parts.
  */
 export type Comparer = (
-  mirror: { compare(part: Part, found: unknown, mayChange: boolean): Edit | null },
+  mirror: { compare(part: Part, found: unknown, mayChange: boolean): Patch | null },
   parts: readonly Part[],
   fields: object,
   mayChange: boolean,
-) => Edit[] | null | undefined;
+) => Patch[] | null | undefined;
 
 let ranks = 0;
 
@@ -66,9 +54,6 @@ export function newPart(parent: Part | null, key: Part['key'], value: unknown): 
     parent,
     key,
     rank: ranks++,
-    path: null,
-    offset: -1,
-    size: 0,
   };
 }
 
@@ -96,22 +81,14 @@ function split(whole: Part): Part[] {
   return parts;
 }
 
-/**
- * Marks a part as changed and returns its patch. An old array or object is not included, because
- * the previous state has it.
- */
-export function editOf(op: Patch['op'], part: Part, value: unknown, old: unknown): Edit {
-  let depth = -1;
-  for (let outer: Part | null = part; outer !== null; outer = outer.parent, depth++) outer.size = 0;
-  const path =
-    op === 'replace' ? (part.path ??= new Cached(pathOf(part, depth))) : pathOf(part, depth);
-  return { op, path, value, before: isObject(old) ? undefined : (old as Patch['before']) };
+/** An old array or object is not in the patch, because the previous state has it. */
+export function editOf(op: Patch['op'], part: Part, value: unknown, old: unknown): Patch {
+  const before = isObject(old) ? undefined : (old as Patch['before']);
+  return { op, path: pathOf(part), value: value as Patch['value'], before };
 }
 
-function pathOf(part: Part, length: number): Patch['path'] {
-  const path = new Array<Part['key']>(length);
-  for (let i = length - 1, at = part; i >= 0; i--, at = at.parent as Part) path[i] = at.key;
-  return path;
+function pathOf({ parent, key }: Part): Patch['path'] {
+  return parent === null ? [] : [...pathOf(parent), key];
 }
 
 /**

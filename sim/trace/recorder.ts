@@ -7,20 +7,19 @@ import type { PendingEvent, SendRecord, Strategy } from '../engine/index.ts';
 import type { World, WorldView } from '../engine/index.ts';
 import { tracedNote } from './notes.ts';
 import { briefLog } from './brief-log.ts';
-import { Digest, timerText } from './digest.ts';
+import { Digest, hashOf, timerText } from './digest.ts';
 import { watchDraws } from './draws.ts';
 import { formatVersion, textHash } from './format.ts';
 import type { StoryData, TraceEvent, TraceFooter, TraceHeader, Verdict } from './format.ts';
+import type { Snapshot } from './format.ts';
 import { countOlderTwins } from './find.ts';
 import { dropLinks, indexLinks } from './links.ts';
-import { isMessage, Messages } from './messages.ts';
 import { NodeStates, stateHash } from './node-states.ts';
 import { own } from './own.ts';
 import { Rolling, rollSends } from './rolling.ts';
 import { sendOf } from './send.ts';
 import { FrameType } from './file/container.ts';
 import { FrameWriter, type Sink } from './file/frames.ts';
-import { packEvent, plainSend, type RecordedEvent } from './file/pack-event.ts';
 import { compactSnapshot } from './file/shared-fields.ts';
 import { vacuousIn } from './vacuous.ts';
 
@@ -68,7 +67,6 @@ export class Recorder implements Observer {
   private readonly rolling = new Rolling();
   /** Goes on with the hash once the trace is full. */
   private readonly rest = new Digest(this.rolling);
-  private readonly messages = new Messages();
   private readonly extent: Required<Extent>;
   private writer: FrameWriter | null = null;
   private world!: World; // `begin` sets it before the first event.
@@ -133,7 +131,7 @@ export class Recorder implements Observer {
     const { sends, logs, draws } = this.parts;
     this.parts = noParts();
     rollSends(this.rolling, sends);
-    this.writer = new FrameWriter(this.sink, header, { sends: sends?.map(plainSend), logs, draws });
+    this.writer = new FrameWriter(this.sink, header, { sends, logs, draws });
     if (this.extent.firstEvent === 0) this.firstSnapshot(this.writer);
   }
 
@@ -150,10 +148,7 @@ export class Recorder implements Observer {
 
   onSend(send: SendRecord): void {
     if (this.full !== null) return this.rest.onSend(send);
-    const { parts } = this;
-    const recorded = isMessage(send.payload) ? this.messages.sent(send) : sendOf(send);
-    if (parts.sends === undefined) parts.sends = [recorded];
-    else parts.sends.push(recorded);
+    (this.parts.sends ??= []).push(sendOf(send));
   }
 
   onLog(node: number, event: LogEvent): void {
@@ -187,19 +182,18 @@ export class Recorder implements Observer {
       return this.rest.afterEvent(view, record);
     }
     const { kind, actor, from, cause, payload } = event;
-    const message = kind === EventKind.message ? this.messages.arrived(world, event) : null;
-    const content = message?.hash ?? (payload === null ? undefined : contentHash(payload) >>> 0);
+    const content = payload === null ? undefined : hashOf(payload) >>> 0;
     const endsFaults = this.search?.isOver === true;
     if (endsFaults) this.search = null;
-    // It is packed immediately, and undefined fields are omitted.
-    const recorded: RecordedEvent = {
+    // It is encoded immediately, and undefined fields are omitted.
+    const recorded: TraceEvent = {
       index,
       at,
-      kind,
+      kind: kindNames[kind] as TraceEvent['kind'],
       actor,
       from: from < 0 ? undefined : from,
-      stem: message?.type.stemOf(world, event) ?? eventStem(world, event),
-      words: (this.along === '' ? message?.words : null) ?? this.words(event),
+      stem: eventStem(world, event),
+      words: this.words(event),
       content,
       nth: this.olderTwins === 0 ? undefined : this.olderTwins,
       lost: this.isLost ? true : undefined,
@@ -207,7 +201,7 @@ export class Recorder implements Observer {
       endsFaults: endsFaults ? true : undefined,
       cause: cause < 0 ? undefined : cause,
       previous: this.previous(event),
-      payload: message?.payload ?? payload ?? undefined,
+      payload: (payload ?? undefined) as TraceEvent['payload'],
       fault: parts.fault,
       sends: parts.sends,
       logs: parts.logs,
@@ -251,11 +245,11 @@ export class Recorder implements Observer {
     return { ...omitted, whole: { reason, verdicts, vacuous, counters, hash, stateHashes, story } };
   }
 
-  private write(writer: FrameWriter, event: RecordedEvent): void {
+  private write(writer: FrameWriter, event: TraceEvent): void {
     const { extent, states } = this;
     const count = event.index + 1;
     if (count > extent.firstEvent) {
-      const isDue = writer.event(event, packEvent) && writer.size >= this.snapshotDue;
+      const isDue = writer.event(event) && writer.size >= this.snapshotDue;
       if (isDue && states !== null) this.snapshot(writer, states.snapshot());
       if (writer.size < extent.mostBytes && count < extent.mostEvents) return;
       const open = verdictsOf(this.world).map(({ id }): Verdict => ({ id, outcome: 'unknown' }));
@@ -309,7 +303,8 @@ export class Recorder implements Observer {
     writer.value(FrameType.snapshot, compactSnapshot({ index: world.eventIndex, nodes }));
   }
 
-  private snapshot(writer: FrameWriter, bytes: Uint8Array): void {
+  private snapshot(writer: FrameWriter, snapshot: Snapshot): void {
+    const bytes = writer.encode(snapshot);
     const fits = this.snapshotDue === 0 || writer.size + bytes.length < this.extent.mostBytes;
     if (fits) writer.frame(FrameType.snapshot, bytes);
     this.snapshotDue = writer.size + SNAPSHOT_SPACING * bytes.length;
@@ -330,7 +325,7 @@ export class Recorder implements Observer {
   }
 
   /** Without states, a fault counts for the nodes that it stopped, started or made send. */
-  private changes(event: PendingEvent, index: number): RecordedEvent['changes'] {
+  private changes(event: PendingEvent, index: number): TraceEvent['changes'] {
     const changes = this.states?.changes(event);
     if (event.kind !== EventKind.fault) return changes;
     for (const { node } of changes ?? []) this.last[node] = index;
@@ -354,7 +349,7 @@ function livesOf({ nodes }: World): string[] {
 }
 
 /** Empty fields for the effects of one event. */
-function noParts(): Pick<RecordedEvent, 'fault' | 'sends' | 'logs' | 'outcomes' | 'draws'> {
+function noParts(): Pick<TraceEvent, 'fault' | 'sends' | 'logs' | 'outcomes' | 'draws'> {
   return {
     fault: undefined,
     sends: undefined,

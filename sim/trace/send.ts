@@ -1,12 +1,12 @@
 /** The record of a sent message in a trace. */
-import { contentHash, type AnyMessage, type Answer, type Payload } from '../engine/index.ts';
-import type { Request, SendRecord } from '../engine/index.ts';
+import type { AnyMessage, Answer, Payload, Request, SendRecord } from '../engine/index.ts';
+import { hashOf } from './digest.ts';
 import type { TracedSend } from './format.ts';
 
 /** A send without its payload, which the arrival event holds. */
 export function sendOf({ from, to, payload, dropped }: SendRecord): TracedSend {
   const type = sendType(payload);
-  const content = payload === null ? 0 : contentHash(payload) >>> 0;
+  const content = hashOf(payload) >>> 0;
   return dropped === null ? { from, to, type, content } : { from, to, type, content, dropped };
 }
 

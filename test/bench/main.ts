@@ -43,9 +43,10 @@ const benches: Readonly<Record<string, Bench>> = {
     what: 'time, memory and bytes of trace per event from 5 to 1,000 nodes',
     run: async () => (await import('./nodes.ts')).nodesBench(values.only),
   },
-  messagepack: {
-    what: "CPU microseconds per event of our MessagePack code and of the library's",
-    run: async () => (await import('./messagepack.ts')).messagePackBench(),
+  'long-run': {
+    what: 'processor time of a long `schism run` and of its replay, beside another checkout',
+    onRequest: true,
+    run: async () => (await import('./long-run.ts')).longRunBench(values),
   },
   search: {
     what: 'what strategies cost beside the bare loop',

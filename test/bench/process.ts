@@ -13,10 +13,15 @@ export interface Cost {
 }
 
 /** Throws unless the process ends with one of these codes. */
-export function costOf(args: readonly string[], codes: readonly number[] = [0]): Cost {
+export function costOf(
+  args: readonly string[],
+  codes: readonly number[] = [0],
+  cwd?: string,
+): Cost {
   const meter = join(import.meta.dirname, 'meter.cjs');
   const since = performance.now();
   const { status, output } = spawnSync(process.execPath, ['--require', meter, ...args], {
+    cwd,
     stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
     maxBuffer: Infinity,
     // Reading certificates would triple the start-up cost and make every ratio look better.

@@ -1,4 +1,4 @@
-/** `schism run` stores only the beginning of a long pass, and readers get the rest from its seed. */
+/** `schism run` stores only the beginning of a long pass, and its seed gives the rest. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { subject } from '../../sim/load/run/index.ts';

@@ -2,13 +2,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { traceDecoder, traceEncoder } from '../../sim/trace/file/codec.ts';
-import { packEvent, type RecordedEvent } from '../../sim/trace/file/pack-event.ts';
-import { Cached, Packer } from '../../sim/trace/file/packer.ts';
-import { unpack } from '../../sim/trace/file/unpack.ts';
-import { eventSchema } from '../../sim/trace/format.ts';
-import { own } from '../../sim/trace/own.ts';
 import { scan } from '../../sim/trace/file/scan.ts';
-import { slow } from '../helpers/slow.ts';
 
 const back = (value: unknown) => {
   const bytes = traceEncoder().encode(value);
@@ -55,69 +49,4 @@ test('an extension inside of extensions is refused by its depth, and other types
   expect(scan(inner)).toBe('values are nested more than 100 deep');
   expect(scan(Uint8Array.of(0xd4, 0xff, 0))).toMatch(/is not a valid type tag in a trace/);
   expect(scan(Uint8Array.of(0xc7, 9, 1, 0))).toBe('the value ends too early');
-});
-
-function expectLibraryBytes(bytes: Uint8Array, value: unknown): void {
-  expect(Buffer.compare(bytes, traceEncoder().encode(own(value)))).toBe(0);
-}
-
-slow('any value is written, repeated and read as the library does it (seed 3)', () => {
-  const edges = [5, 7, 8, 15, 16, 31, 32, 53].flatMap((bits) =>
-    [-1, 0, 1].map((by) => 2 ** bits + by),
-  );
-  const sizes = [15, 16, 31, 32, 255, 256, 65_535, 65_536];
-  const packer = new Packer();
-  const check = (value: unknown) => {
-    const kept = new Cached([value]);
-    for (let round = 0; round < 2; round++) {
-      packer.cached(kept, 1);
-      const bytes = packer.take();
-      expectLibraryBytes(bytes, [value]);
-      expect(unpack(bytes)).toEqual(traceDecoder().decode(bytes));
-    }
-  };
-  for (const edge of [...edges, 0, NaN, Infinity]) [edge, -edge].forEach(check);
-  // Eight of its bytes read as a NaN.
-  check([1, 2, 3, 4, -1, -1]);
-  for (const length of sizes) {
-    const list = Array.from({ length }, (_, i) => i);
-    check(['x'.repeat(length), list, Object.fromEntries(list.entries())]);
-  }
-  const values = [anyText, fc.double(), fc.integer(), fc.constantFrom(null, undefined, true)];
-  fc.assert(fc.property(fc.anything({ key: anyText, values }), check), { seed: 3, numRuns: 300 });
-});
-
-test('long lists that share a stretch of entries are each written as they are (seed 4)', () => {
-  const log = Array.from({ length: 120 }, (_, i) => ({ term: i * 9 }));
-  const part = fc
-    .tuple(fc.nat(50), fc.nat(40), fc.nat(90))
-    .map(([from, more, other]) =>
-      log.slice(from, from + 30 + more).toSpliced(other, 1, { term: -1 }),
-    );
-  const packer = new Packer();
-  const check = (logs: object) => {
-    packer.write(logs, 1);
-    expectLibraryBytes(packer.take(), logs);
-  };
-  fc.assert(fc.property(fc.array(part), check), { seed: 4 });
-});
-
-test('an event is written with every field of the format, whatever its texts (seed 5)', () => {
-  const anyValue = ['fault', 'logs', 'outcomes', 'invoked', 'draws', 'violation'];
-  const check = (text: string, value: string) => {
-    const eventWith = (kind: unknown, keep: (value: unknown) => unknown) => ({
-      ...Object.fromEntries(Object.keys(eventSchema.shape).map((field) => [field, 300])),
-      ...Object.fromEntries(anyValue.map((field) => [field, text])),
-      kind,
-      stem: keep(text),
-      words: keep(value),
-      payload: keep({ text }),
-      sends: [{ from: 0, to: 1, type: keep(value), content: 2, dropped: text }],
-      changes: [{ node: 0, patches: [{ op: 'add', path: keep([value]), value, before: 1 }] }],
-    });
-    const packer = new Packer();
-    packEvent(packer, eventWith(0, (part) => new Cached(part)) as unknown as RecordedEvent);
-    expect(traceDecoder().decode(packer.take())).toEqual(eventWith('message', (part) => part));
-  };
-  fc.assert(fc.property(anyText, anyText, check), { seed: 5 });
 });

@@ -7,7 +7,8 @@ import { frame, frameHead, FrameType, magic } from '../../sim/trace/file/contain
 import type { Trace, TraceEvent } from '../../sim/trace/format.ts';
 import { readPaged, readTrace } from '../../sim/trace/file/read.ts';
 import { scan } from '../../sim/trace/file/scan.ts';
-import { joinParts, writeTrace } from '../../sim/trace/file/write.ts';
+import { joinParts } from '../../sim/trace/file/frames.ts';
+import { writeTrace } from '../../sim/trace/file/write.ts';
 import { expectGolden } from '../helpers/golden.ts';
 import { recordPinger } from '../helpers/worlds/pinger.ts';
 import { slow } from '../helpers/slow.ts';

@@ -7,9 +7,8 @@ import { noBallot } from '../../protocols/multi-paxos/ballot.ts';
 import { Slots } from '../../protocols/multi-paxos/slots.ts';
 import { deepFreeze, type Forkable, type NodeView, type Plain } from '../../sim/engine/index.ts';
 import { stateAfter, type TracedNode, type TraceEvent } from '../../sim/trace/index.ts';
-import { plainPatch } from '../../sim/trace/file/pack-event.ts';
-import { SnapshotPacker } from '../../sim/trace/file/pack-snapshot.ts';
-import { Packer } from '../../sim/trace/file/packer.ts';
+import { FrameWriter } from '../../sim/trace/file/frames.ts';
+import type { TraceHeader } from '../../sim/trace/format.ts';
 import { maxDepth } from '../../sim/trace/file/scan.ts';
 import { Mirror } from '../../sim/trace/mirror.ts';
 import { contentOf } from '../../sim/trace/part.ts';
@@ -21,7 +20,7 @@ const nodeOf = (state: object) => ({ status: 'up', incarnation: 0, state }) as N
 const asWritten = <T>(value: T) => JSON.parse(JSON.stringify(value)) as T;
 
 const shown = ({ root }: Mirror) => contentOf(root) as TracedNode;
-const patchesOf = (mirror: Mirror, state: object) => mirror.update(nodeOf(state))?.map(plainPatch);
+const patchesOf = (mirror: Mirror, state: object) => mirror.update(nodeOf(state)) ?? undefined;
 
 const key = fc.constantFrom('a', 'b', '2', '10', 'constructor', '__proto__', '"`\\');
 const { value } = fc.letrec((tie) => ({
@@ -151,16 +150,13 @@ slow.each(Object.entries(largeValues))(
       const plain = () => ({ large: Object.freeze(large.toPlain()) });
       const listing = new Mirror(nodeOf({ large }));
       const comparing = new Mirror(nodeOf(plain()));
-      const packer = new SnapshotPacker();
       for (const [name, n, content, isObserved] of steps) {
         if (name === 'save') saved = large.fork();
         else if (name === 'restore') large = saved.fork();
         else kind[name](large, n, (content ?? null) as Plain);
         if (!isObserved) continue;
         expect(patchesOf(listing, { large })).toEqual(patchesOf(comparing, plain()));
-        const whole = new Packer();
-        whole.write({ index: 0, nodes: [shown(comparing)] }, 1);
-        expect(Buffer.compare(packer.pack(0, [listing.root]), whole.take())).toBe(0);
+        expect(JSON.stringify(shown(listing))).toBe(JSON.stringify(shown(comparing)));
       }
     });
     fc.assert(property, { seed: 9, numRuns: amount(150, 2000) });
@@ -178,36 +174,14 @@ test.each(Object.entries(largeValues))('a write to a %s is recorded without a co
   expect(toPlain).not.toHaveBeenCalled();
 });
 
-slow('a snapshot that copies from the last is one that is packed whole (seed 10)', () => {
-  const step = fc.tuple(fc.nat(1), key, value, fc.boolean(), fc.boolean());
-  const property = fc.property(fc.array(step, { size: 'medium' }), (list) => {
-    const states: Record<string, unknown>[] = [{ log: [] }, { log: [] }];
-    const mirrors = states.map((state) => new Mirror(nodeOf(state)));
-    const roots = mirrors.map(({ root }) => root);
-    const packer = new SnapshotPacker();
-    for (const [index, [node, name, next, isFrozen, isTaken]] of list.entries()) {
-      const state = states[node] as { log: unknown[]; [name: string]: unknown };
-      const old = Object.hasOwn(state, name) ? state[name] : undefined;
-      if (name === '__proto__') state.log.push(structuredClone(next));
-      else state[name] = isFrozen ? deepFreeze(next) : rewritten(old, structuredClone(next));
-      mirrors[node]?.update(nodeOf(state));
-      if (!isTaken) continue;
-      const whole = new Packer();
-      whole.write({ index, nodes: mirrors.map(shown) }, 1);
-      expect(Buffer.compare(packer.pack(index, roots), whole.take())).toBe(0);
-    }
-  });
-  fc.assert(property, { seed: 10, numRuns: amount(40, 150) });
-});
-
 /** A snapshot, its list of nodes, a node and its state are the first four levels. */
 test.each([
   [maxDepth, true],
   [maxDepth + 1, false],
 ])('a snapshot with a value at depth %i can be packed: %s', (depth, fits) => {
   const nested = (levels: number): object => ({ in: levels === 1 ? 1 : nested(levels - 1) });
-  const { root } = new Mirror(nodeOf(nested(depth - 4)));
-  const pack = () => new SnapshotPacker().pack(0, [root]);
+  const nodes = [shown(new Mirror(nodeOf(nested(depth - 4))))];
+  const pack = () => new FrameWriter(() => {}, {} as TraceHeader, {}).encode({ index: 0, nodes });
   if (fits) expect(pack).not.toThrow();
   else expect(pack).toThrow('Too deep');
 });

@@ -7,7 +7,7 @@ import { identityOf, type Trace } from '../../sim/trace/format.ts';
 import { readTrace } from '../../sim/trace/file/read.ts';
 import { Recorder } from '../../sim/trace/recorder.ts';
 import { replayTrace } from '../../sim/trace/replay.ts';
-import { joinParts } from '../../sim/trace/file/write.ts';
+import { joinParts } from '../../sim/trace/file/frames.ts';
 import { about, makePinger, pingerWorld, recordPinger, stormy } from '../helpers/worlds/pinger.ts';
 import type { PingerSetup } from '../helpers/worlds/pinger.ts';
 import { echoWorld } from '../helpers/worlds/echo.ts';

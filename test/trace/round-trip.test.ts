@@ -2,12 +2,9 @@
 import { expect, test } from 'vitest';
 import { deepFreeze, run, timed, type NodeView } from '../../sim/engine/index.ts';
 import { traceDecoder, traceEncoder } from '../../sim/trace/file/codec.ts';
-import { plainPatch } from '../../sim/trace/file/pack-event.ts';
-import { Packer } from '../../sim/trace/file/packer.ts';
 import { readTrace } from '../../sim/trace/file/read.ts';
 import { scan } from '../../sim/trace/file/scan.ts';
 import { compactSnapshot, expandSnapshot } from '../../sim/trace/file/shared-fields.ts';
-import { unpack } from '../../sim/trace/file/unpack.ts';
 import type { Snapshot, Trace, TracedNode, TraceEvent } from '../../sim/trace/format.ts';
 import { Mirror } from '../../sim/trace/mirror.ts';
 import { replayTrace } from '../../sim/trace/replay.ts';
@@ -16,18 +13,15 @@ import { makePinger, pingerWorld, recordPinger, stormy } from '../helpers/worlds
 import { property, range, type Trial } from '../models/property.ts';
 
 function expectRoundTrip(value: unknown): void {
-  const packer = new Packer();
-  packer.write([value], 1);
-  const bytes = packer.take();
-  expect(Buffer.compare(bytes, traceEncoder().encode([value]))).toBe(0);
-  expect(JSON.stringify(unpack(bytes))).toBe(JSON.stringify(traceDecoder().decode(bytes)));
+  const bytes = traceEncoder().encode([value]);
+  expect(JSON.stringify(traceDecoder().decode(bytes))).toBe(JSON.stringify([value]));
   expect(scan(bytes)).toBeNull();
   expect(scan(bytes.subarray(0, -1))).not.toBeNull();
   expect(scan(Buffer.concat([bytes, Uint8Array.of(0)]))).not.toBeNull();
 }
 
 test.each([0, 5, 7, 8, 15, 16, 31, 32, 53])(
-  'numbers around 2^%i are stored as the library does it',
+  'numbers around 2^%i pass the scan, and come back',
   (bits) => {
     for (const by of [-1, 0, 0.5, 1]) {
       expectRoundTrip(2 ** bits + by);
@@ -82,7 +76,7 @@ property('patches follow a state that is changed in place', { runs: 60, steps: 4
     for (let count = trial.below(3); count > 0; count--) change(trial, node.state);
     const before = JSON.stringify(states);
     const earlier = states ?? [];
-    const patches = structuredClone(mirror.update(node as NodeView)?.map(plainPatch) ?? []);
+    const patches = structuredClone(mirror.update(node as NodeView) ?? []);
     states = stateAfter(earlier, { changes: [{ node: 0, patches }] } as TraceEvent);
     expect(states).toEqual([node]);
     expect(JSON.stringify(earlier)).toBe(before);

@@ -141,7 +141,8 @@ function traceRows(report: RunReport, page: string | null, { call }: Session): R
   const { plan, storedEvents } = report;
   const { trace } = plan;
   if (trace === null) return [];
-  const stored = `the first ${count(storedEvents ?? 0, 'event')}; the seed gives the rest, and --out keeps all`;
+  const first = `the first ${count(storedEvents ?? 0, 'event')}`;
+  const stored = `${first}; the seed gives the rest, and --out keeps all`;
   return [
     ...(storedEvents === undefined ? [] : [['Stored', stored] as const]),
     page === null ? ['View', `${call} view ${quoted(trace.path)}`] : ['Report', page],

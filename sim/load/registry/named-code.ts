@@ -46,7 +46,7 @@ export async function rememberChosen(text: string, file: string): Promise<void> 
   leaveMarks((await outsideCodeIn(text, file)).map(({ mark }) => mark));
 }
 
-/** Records the code of an abridged trace, so that even a command that only shows it may run that. */
+/** Records the code of an abridged trace, so that a command that shows it may run that code. */
 export function rememberRun(text: string, file: string): void {
   leaveMarks(marksOfRun(text, file));
 }

@@ -21,6 +21,18 @@ export function traceDecoder(): Decoder {
   return new Decoder({ extensionCodec });
 }
 
+/** Throws what the library throws. */
+export function unpack(bytes: Uint8Array): unknown {
+  return traceDecoder().decode(bytes);
+}
+
+/** The bytes before the items of a list, for a list that is written item by item. */
+export function listHead(length: number): Uint8Array {
+  if (length < 0x10) return Uint8Array.of(0x90 + length);
+  if (length < 0x1_0000) return Uint8Array.of(0xdc, length >>> 8, length);
+  return Uint8Array.of(0xdd, length >>> 24, length >>> 16, length >>> 8, length);
+}
+
 /** Returns null for ordinary values, which the library writes. */
 function tryToEncode(value: unknown): ExtData | null {
   if (typeof value !== 'object' || value === null || !hasUnsafeText(value)) return null;
@@ -40,7 +52,7 @@ function hasUnsafeText(value: object): boolean {
 }
 
 /** Whether this is a string that the library would change. */
-export function isUnsafeText(value: unknown): boolean {
+function isUnsafeText(value: unknown): boolean {
   if (typeof value !== 'string' || value.length <= PIECE) return false;
   return value.charCodeAt(0) === 0xfeff || /\p{Surrogate}/u.test(value);
 }

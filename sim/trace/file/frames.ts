@@ -1,25 +1,18 @@
 /** Writes a trace frame by frame, so that a long run needs no memory for past events. */
-import { snapshotEvery, type TraceHeader, type TraceStart } from '../format.ts';
-import { LIST } from './bytes.ts';
+import { snapshotEvery, type TraceEvent, type TraceHeader, type TraceStart } from '../format.ts';
+import { plainCopy } from '../own.ts';
+import { listHead, traceEncoder } from './codec.ts';
 import { frame, FrameType, magic } from './container.ts';
-import { Packer } from './packer.ts';
 
 /** Receives the chunks of a file in order. */
 export type Sink = (part: Uint8Array) => void;
 
-/** The nesting depth of an event in its frame. */
-export const EVENT_DEPTH = 2;
-
-/** Writes an event as an ordinary object. */
-export function packValue(packer: Packer, event: object): void {
-  packer.write(event, EVENT_DEPTH);
-}
-
 export class FrameWriter {
   private readonly sink: Sink;
-  private readonly packer = new Packer();
-  /** The number of buffered events. */
-  private pending = 0;
+  private readonly encoder = traceEncoder();
+  /** The bytes of the events that are in no frame yet. */
+  private pending: Uint8Array[] = [];
+  private pendingSize = 0;
   private written = 0;
 
   constructor(sink: Sink, header: TraceHeader, start: TraceStart) {
@@ -34,37 +27,30 @@ export class FrameWriter {
 
   /** The bytes so far, including the buffered events. */
   get size(): number {
-    return this.written + this.packer.end;
+    return this.written + this.pendingSize;
   }
 
-  /** Returns true if a snapshot may follow. If packing throws, nothing is written. */
-  event<Event extends { readonly index: number }>(
-    event: Event,
-    pack: (packer: Packer, event: Event) => void,
-  ): boolean {
-    const { packer } = this;
-    const start = packer.end;
-    try {
-      if (this.pending === 0) packer.open();
-      pack(packer, event);
-    } catch (error) {
-      packer.end = start;
-      throw error;
-    }
-    this.pending++;
+  /** Returns true if a snapshot may follow. If encoding throws, nothing is written. */
+  event(event: TraceEvent): boolean {
+    // As the only item of a list, it has the depth that it will have in its frame.
+    const bytes = this.encode([event]).subarray(listHead(1).length);
+    this.pending.push(bytes);
+    this.pendingSize += bytes.length;
     const isFull = (event.index + 1) % snapshotEvery === 0;
     if (isFull) this.flush();
     return isFull;
   }
 
-  /** Writes the buffered events, then a frame with one value. */
-  value(type: FrameType, value: object): void {
-    this.flush();
-    this.packer.write(value, 1);
-    this.frame(type, this.packer.take());
+  encode(value: object): Uint8Array {
+    return this.encoder.encode(plainCopy(value));
   }
 
-  /** Like `value`, for a value that is already packed. */
+  /** Writes the buffered events, then a frame with one value. */
+  value(type: FrameType, value: object): void {
+    this.frame(type, this.encode(value));
+  }
+
+  /** Like `value`, for a value that is already encoded. */
   frame(type: FrameType, payload: Uint8Array): void {
     this.flush();
     this.sink(frame(type, payload));
@@ -72,10 +58,21 @@ export class FrameWriter {
 
   /** Writes the buffered events as a frame. */
   flush(): void {
-    const { packer, pending } = this;
-    if (pending === 0) return;
-    this.pending = 0;
-    packer.close(0, LIST, pending);
-    this.sink(frame(FrameType.events, packer.take()));
+    const { pending } = this;
+    if (pending.length === 0) return;
+    this.pending = [];
+    this.pendingSize = 0;
+    this.sink(frame(FrameType.events, joinParts([listHead(pending.length), ...pending])));
   }
+}
+
+/** Concatenates the chunks that a sink has collected. */
+export function joinParts(parts: readonly Uint8Array[]): Uint8Array {
+  const bytes = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
+  let at = 0;
+  for (const part of parts) {
+    bytes.set(part, at);
+    at += part.length;
+  }
+  return bytes;
 }

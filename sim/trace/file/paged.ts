@@ -1,5 +1,5 @@
 /** Lists that are too long to keep in memory. Their items are decoded on demand, page by page. */
-import { unpack } from './unpack.ts';
+import { unpack } from './codec.ts';
 
 /** Enough for a scan that looks a little ahead and back. */
 export const PAGES_KEPT = 8;

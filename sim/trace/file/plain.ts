@@ -1,6 +1,7 @@
 /** A trace as one MessagePack value, without frames or extension types, for any reader. */
 import { Encoder } from '@msgpack/msgpack';
 import { identityOf, labelOf, type Trace } from '../format.ts';
+import { listHead } from './codec.ts';
 
 const MAP_OF_FOUR = 0x84;
 
@@ -17,13 +18,6 @@ export function* messagePackParts(
   for (const one of events)
     yield encode({ identity: identityOf(one), label: labelOf(one), ...one });
   yield* ['footer', footer].map(encode);
-}
-
-/** The bytes before the items of a list, in the shortest of MessagePack's three forms. */
-function listHead(length: number): Uint8Array {
-  if (length < 0x10) return Uint8Array.of(0x90 + length);
-  if (length < 0x1_0000) return Uint8Array.of(0xdc, length >>> 8, length);
-  return Uint8Array.of(0xdd, length >>> 24, length >>> 16, length >>> 8, length);
 }
 
 /** Replaces what readers refuse: a lone surrogate, which is not UTF-8, and the key `__proto__`. */

@@ -3,13 +3,13 @@ import type { z } from 'zod';
 import { newerRelease } from '../../support/values/index.ts';
 import { checksum, frameHead, frameNames, FrameType, magic } from './container.ts';
 import { Assembly } from './assembly.ts';
+import { unpack } from './codec.ts';
 import { foreignFile } from './foreign.ts';
 import { footerSchema, formatVersion, headerSchema, snapshotSchema } from '../format.ts';
 import { startSchema, type Trace, type TraceEnds } from '../format.ts';
 import { issueText } from './issue.ts';
 import type { Reread } from './paged.ts';
 import { scan } from './scan.ts';
-import { unpack } from './unpack.ts';
 
 /** The result of `readTrace`: the trace as far as it is whole, and what is wrong with the file. */
 export interface ReadResult {

@@ -3,15 +3,13 @@
  */
 import { snapshotEvery, type Trace, type TraceFooter } from '../format.ts';
 import type { SavedBy, StoryData, TraceHeader, TraceStart } from '../format.ts';
-import { traceEncoder } from './codec.ts';
+import { traceEncoder, unpack } from './codec.ts';
 import { frame, frameHead, FrameType, magic } from './container.ts';
 import { hasViolation } from '../origin.ts';
-import type { Sink } from './frames.ts';
+import { joinParts, type Sink } from './frames.ts';
 import { listIn } from './paged.ts';
 import { PAGED_FROM_BYTES, readFrame, readPaged, type ByteSource } from './read.ts';
 import { expandSnapshot } from './shared-fields.ts';
-import { unpack } from './unpack.ts';
-import { joinParts } from './write.ts';
 
 /** Like `readPaged`, but from `fromBytes` on it verifies only the checksums. */
 export function reopen(bytes: ByteSource, fromBytes = PAGED_FROM_BYTES): Trace | null {

@@ -2,7 +2,7 @@
 import { FrameType } from './container.ts';
 import type { Snapshot, Trace, TraceEvent, TraceFooter } from '../format.ts';
 import type { TraceHeader, TraceStart } from '../format.ts';
-import { FrameWriter, packValue, type Sink } from './frames.ts';
+import { FrameWriter, joinParts, type Sink } from './frames.ts';
 import { compactSnapshot } from './shared-fields.ts';
 
 class TraceWriter {
@@ -15,7 +15,7 @@ class TraceWriter {
 
   /** Takes the next event; true when a snapshot may follow it. */
   event(event: TraceEvent): boolean {
-    return this.frames.event(event, packValue);
+    return this.frames.event(event);
   }
 
   snapshot(snapshot: Snapshot): void {
@@ -46,15 +46,4 @@ export function writeTrace({ header, start, snapshots, events, footer }: Trace):
   if (footer === null) writer.flush();
   else writer.end(footer);
   return joinParts(parts);
-}
-
-/** Concatenates the chunks that a sink has collected. */
-export function joinParts(parts: readonly Uint8Array[]): Uint8Array {
-  const bytes = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
-  let at = 0;
-  for (const part of parts) {
-    bytes.set(part, at);
-    at += part.length;
-  }
-  return bytes;
 }

@@ -11,7 +11,7 @@ import { timed, World, type FaultAction } from '../../../sim/engine/index.ts';
 import type { Invariant, NodeStatus, Observer, Rule, Strategy } from '../../../sim/engine/index.ts';
 import type { WorldConfig } from '../../../sim/engine/index.ts';
 import { Recorder, type About } from '../../../sim/trace/recorder.ts';
-import { joinParts } from '../../../sim/trace/file/write.ts';
+import { joinParts } from '../../../sim/trace/file/frames.ts';
 import { run, type RunResult } from '../../../sim/engine/index.ts';
 import { pinger, pingerClient, type PingerState } from '../pinger.ts';
 
