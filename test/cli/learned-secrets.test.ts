@@ -4,11 +4,13 @@ import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { learnPassedOn } from '../../sim/load/registry/scenario-secrets.ts';
 import { saveImported } from '../../sim/pipeline/index.ts';
 import { resolvePrograms } from '../../sim/programs/compose/index.ts';
 import { programConfig } from '../../sim/scenario/schema/programs.ts';
 import { learnSecretsIn, maskSecrets, rememberSettings } from '../../sim/support/io/index.ts';
 import { secretsAmong, writeWhole } from '../../sim/support/io/index.ts';
+import { needs } from '../helpers/needs.ts';
 import { slow } from '../helpers/slow.ts';
 import { savedFolders, typed } from './saved-folder.ts';
 
@@ -71,6 +73,32 @@ test.each([
   expect(maskSecrets(`a-plain-host ${secret}`)).toBe(`a-plain-host ${shown.replace('%', secret)}`);
 });
 
+test.each([
+  ['{ "secret_key_base": "%" }', 'a1b2c3d4e5f60718293a', '***'],
+  ['{ "key": "%" }', 'Yh7g6f5d4s3a2q1w0e9r', '***'],
+  ['authorization: Bearer %', 'Zq8x7c6v5b4n3m2l1k', '***'],
+  ['{ "dsn": "https://%@o1.example.com/5" }', '0f9e8d7c6b5a4f3e2d1c', '***'],
+  ["DB_PASSWORD_PROD = '%'", 'let-me-in-please', '***'],
+  ['{ "password": "%" }', 'hunter2', '***'],
+  ['db: postgres://app:%@db', 's3cr3t', '***'],
+  ['{ "key": "%" }', 'customer_number', 'customer_number'],
+  ['{ "primaryKey": "%" }', 'user_id', 'user_id'],
+  ['use_password: %', 'False', 'False'],
+  ['{ "passwordResetMs": % }', '86400000', '86400000'],
+])('in the settings %s, %s is shown as %s', (content, value, shown) => {
+  writeFileSync('config.yaml', content.replace('%', value));
+  learnSecretsIn('config.yaml');
+  expect(maskSecrets(value)).toBe(shown);
+});
+
+test('a key of the shell is learned if it begins with a slash, and a path is not', () => {
+  const [key, path] = ['/Jalr9XUtnFEMI/K7MDENG+bPxRfiCY', join(process.cwd(), 'missing.json')];
+  vi.stubEnv('STORE_SECRET', key);
+  vi.stubEnv('STORE_CREDENTIALS', path);
+  learnPassedOn(JSON.stringify({ options: { one: key, other: path } }));
+  expect(maskSecrets(`${key} ${path}`)).toBe(`*** ${path}`);
+});
+
 test('a short password is a secret, unless it is a plain word', () => {
   rememberSettings(Object.entries({ DB_PASSWORD: 'Vb4n!', PASS: 'shop', KEY: 'k-1x' }), []);
   expect(maskSecrets('Vb4n! shop k-1x')).toBe('*** shop k-1x');
@@ -94,7 +122,8 @@ test('code with a secret is not copied beside a trace', () => {
   expect(saveImported("send('postgres://app:app@db');", 'cjs', place)).not.toBeNull();
 });
 
-test.skipIf(process.platform === 'win32')('a private file stays so when it is replaced', () => {
+test('a private file stays so when it is replaced', () => {
+  needs('modes of files', process.platform !== 'win32');
   writeWhole('one.md', 'report', 'old');
   chmodSync('one.md', 0o600);
   writeWhole('one.md', 'report', 'new');

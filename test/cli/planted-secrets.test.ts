@@ -132,7 +132,7 @@ slow(
     const { schism, leaks, read, remove, forget } = project(PROGRAMS);
     schism('run one.yaml -s 1 -v --out run.msgpack --log log.jsonl --junit run.xml', 1);
     schism(
-      'search one.yaml -s 1 -j1 --runs 1 --max-failures 1 ' +
+      'search one.yaml -s 1 -j1 --runs 20 --max-failures 1 ' +
         '--out t.msgpack --regressions kept --json',
       1,
     );

@@ -1,5 +1,5 @@
 /** A stored scenario has references in place of its secrets. A run resolves them. */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
 import { isMapping } from '../../engine/index.ts';
 import { Draft, isFilePath, isCommand, programsIn, type Edit } from '../../scenario/index.ts';
@@ -48,11 +48,16 @@ function stringsIn(draft: Draft): { name: string | undefined; text: string }[] {
   });
 }
 
+/** A key in Base64 may begin with a slash too, but not with the name of a folder. */
+function isHostPath(value: string): boolean {
+  const [top = ''] = value.split(/(?<=.)[\\/]/);
+  return isAbsolute(value) && existsSync(top);
+}
+
 /** A test may pass on a secret of its environment under any name, or as part of a text. */
 export function learnPassedOn(scenario: string): void {
   for (const [name, value = ''] of Object.entries(process.env)) {
-    const isPath = isAbsolute(value);
-    if (isPath || !scenario.includes(value.slice(0, 4)) || !isSecretName(name)) continue;
+    if (!scenario.includes(value.slice(0, 4)) || !isSecretName(name) || isHostPath(value)) continue;
     const hasIt = ({ text }: { text: string }): boolean =>
       value.length < 8 ? text === value : text.includes(value);
     if (stringsIn(Draft.of(scenario)).some(hasIt))

@@ -3,17 +3,28 @@ import { readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseEnv } from 'node:util';
 import { secretsInText } from './secrets-in-text.ts';
-import { passwordsIn, rememberSecretFile, rememberSecrets, secretsAmong } from './secrets.ts';
+import { isPassword, isSecretName, namesPassword, passwordsIn, tokensIn } from './secrets.ts';
+import { rememberSecretFile, rememberSecrets, secretsAmong } from './secrets.ts';
 
 /** `.env`, `.env.local` and `prod.env`, but no example, whose values are public. */
 const ENV_FILE = /(?:[\\/]\.env(?:[.-][\w.-]+)?|[^\\/]\.env)(?<!example|sample|template|dist)$/;
 
 /** A file of settings or keys has such a word in its name, or lies in a folder of that name. */
-const SETTINGS_FILE =
-  /(?:config|setting|secret|credential|token|password|key)(?:s?[\\/])?[^\\/]*$|\.(?:pem|envrc|npmrc)$/i;
+const SETTINGS_WORD = /config|setting|secret|credential|token|password|key/.source;
+const SETTINGS_FILE = new RegExp(
+  String.raw`(?:${SETTINGS_WORD})(?:s?[\\/])?[^\\/]*$|\.(?:pem|envrc|npmrc)$`,
+  'i',
+);
 const DATA_FILE =
   /(?:[\\/][^.\\/]+|\.(?:json|ya?ml|toml|ini|conf|cfg|properties|txt|pem|key|\w+rc))$/i;
 const PUBLIC = /^\/(?:etc|usr(?!\/src))\/|node_modules|site-packages|package\.json$/;
+const VALUE = /"((?:[^"\\\n]|\\.)*)"|'([^'\n]*)'|([^\s"'{[][^\n,;#}]*)/.source;
+/** The groups are a name, and its value with double, single or no quotes. */
+const SETTING = new RegExp(String.raw`(?<![\w.-])([\w.-]+)["']?[ \t]*[=:][ \t]*(?:${VALUE})`, 'g');
+/** A path, a URL, a template or a number. */
+const NO_PASSWORD = /^[./]|:\/\/|^\$|\{\{|^\d+$/;
+/** No variable can have this name, so no saved failure refers to it. */
+const IN_FILE = 'file: secret';
 /** A larger file holds data, not settings. */
 const MOST_BYTES = 65_536;
 
@@ -26,10 +37,21 @@ export function parseDotenv(text: string): Record<string, string> {
   return parseEnv(text.replaceAll(/^[ \t]+(?=#|$)/gm, '')) as Record<string, string>;
 }
 
+/** The passwords and the random words under the names that would be secret in an env file. */
+function namedSecretsIn(text: string): string[] {
+  return [...text.matchAll(SETTING)].flatMap(([, name = '', ...forms]) => {
+    if (!isSecretName(name)) return [];
+    const value = forms.join('').trim();
+    const isWhole = namesPassword(name) && isPassword(value) && !NO_PASSWORD.test(value);
+    return isWhole ? [value] : tokensIn(value);
+  });
+}
+
 function settingsIn(text: string, path: string): [name: string, value: string][] {
-  // No variable can have this name, so no saved failure refers to it.
-  const values = [...secretsInText(text, path), ...passwordsIn(text)];
-  return values.map((value) => ['in a file', value.replaceAll('\\n', '\n')]);
+  // A short value is mostly the name of a column, unless the file has nothing else.
+  const likely = secretsInText(text, path).filter((one) => one.length >= 8 || one === text.trim());
+  const values = [...likely, ...passwordsIn(text)].filter(isPassword);
+  return [...values, ...namedSecretsIn(text)].map((one) => [IN_FILE, one.replaceAll('\\n', '\n')]);
 }
 
 /** Call it for each file of the host that a program reads. It ignores code and data. */

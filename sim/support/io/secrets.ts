@@ -12,7 +12,7 @@ const SECRET_NAME = new RegExp(
 );
 /** Masking these would hide nothing, and make a report unreadable. */
 const ORDINARY = `true false null none localhost development production test postgres postgresql
-  redis password root admin user`.split(/\s+/);
+  redis password root admin user True False None TRUE FALSE`.split(/\s+/);
 /** The group is the password. */
 const IN_URL = /(?<=:\/\/[^\s/:@"'`]{0,200}:)([^\s/"'`]+)@/g;
 /** A field of a query or of a connection string. A path is no secret, and neither is a template. */
@@ -126,7 +126,7 @@ export function passwordsIn(text: string): string[] {
 }
 
 /** The words of a secret that a program may send without the rest, such as one key of a list. */
-function tokensIn(value: string): string[] {
+export function tokensIn(value: string): string[] {
   const words = value.replaceAll(HOST, ' ').replaceAll('\\n', ' ');
   return (words.match(/[\w+-]{16,}/g) ?? []).filter((word) => RANDOM.test(word));
 }
@@ -151,6 +151,9 @@ export function rememberSecretsInTest(secrets: Iterable<string>): void {
 export const isPassword = (value: string): boolean =>
   value.length >= 8 || (/[a-z]/i.test(value) && /[^a-z]/.test(value));
 
+/** Of the names of secrets, these rarely name anything else, unlike `key` or `auth`. */
+export const namesPassword = (name: string): boolean => /pass|pwd|secret/i.test(name);
+
 /** A story must show most variables and options of a program, so a secret needs such a name. */
 export function rememberSettings(
   settings: readonly (readonly [name: string, value: unknown])[],
@@ -158,7 +161,7 @@ export function rememberSettings(
 ): void {
   const secrets = settings.flatMap(([name, value]) => {
     if (typeof value !== 'string' || !isSecretName(name) || PATH.test(value)) return [];
-    const isSecret = /pass|pwd|secret/i.test(name) ? isPassword(value) : value.length >= 8;
+    const isSecret = namesPassword(name) ? isPassword(value) : value.length >= 8;
     return isSecret ? [[name, value] as const] : [];
   });
   rememberSecretsInTest(secretsAmong(secrets, programs));
