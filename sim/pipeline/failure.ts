@@ -22,7 +22,7 @@ export function withEndedChecks(subject: Subject, timeline?: RunTimeline): Subje
 }
 
 /** Converts a search result to a failure, prepending the events of the scenario's schedule. */
-export function failureOf(searched: Subject, found: Found): Failure {
+export function failureOf(searched: Subject, found: Omit<Found, 'run' | 'strategy'>): Failure {
   const { worldSeed: seed, violation, atEnd, timeline } = found;
   const ran = tuned(searched, seed);
   const subject = timeline ? withEndedChecks(withUsualRun(ran), timeline) : ran;
