@@ -2,7 +2,7 @@
 import { drain } from '../../sim/engine/slices.ts';
 import { shrinkSteps } from '../../sim/shrink/steps/shrink.ts';
 import { expect, test, vi } from 'vitest';
-import { sharedVerdicts } from '../../sim/shrink/loop/index.ts';
+import { Budget, sharedVerdicts } from '../../sim/shrink/loop/index.ts';
 import { shrink } from '../../sim/shrink/steps/index.ts';
 import { Session } from '../../sim/shrink/steps/session.ts';
 import { Verdicts } from '../../sim/shrink/loop/verdicts.ts';
@@ -41,4 +41,18 @@ test('a thread whose runs differ changes nothing', () => {
 
 test('a table that runs full changes nothing', () => {
   expect(sharing(new Int32Array(100))).toEqual(alone);
+});
+
+test('a candidate that was tried ahead of time is not counted after the budget is spent', () => {
+  const table = sharedVerdicts();
+  const slots = new Verdicts(table).reserve(3, 0);
+  for (const slot of [0, 1, 2]) slots?.publish(slot, { replays: 1, work: 10 });
+  const budget = new Budget({ budget: 5, interrupted: () => false, verdicts: new Verdicts(table) });
+  // As in a timed shrink, the probe itself sees that the budget is spent.
+  function* skip(): Generator<void, null> {
+    yield;
+    return null;
+  }
+  for (const [, attempt] of budget.queued([0, 1, 2], skip)) drain(attempt());
+  expect(budget).toMatchObject({ replays: 1, work: 10 });
 });

@@ -88,7 +88,10 @@ export class Budget {
       // A failure may change what the later probes play, so these then get new slots.
       for (const { failures } = this; done < window.length && this.failures === failures; done++) {
         const due = done;
-        yield [window[due] as Item, () => (slots ? this.share(slots, due, probeAt) : probeAt(due))];
+        // Once the budget is spent, a probe plays less than it did ahead of time.
+        const attempt = () =>
+          slots && this.work < this.limit ? this.share(slots, due, probeAt) : probeAt(due);
+        yield [window[due] as Item, attempt];
       }
       window = window.slice(done);
     }
