@@ -1,4 +1,4 @@
-/** Plays a run, for a shrink, a save and the check of a fix. The result is the same in any thread. */
+/** Plays a run, for a shrink, a save and the check of a fix. Any thread gets the same result. */
 import { drain, endSearchFaults, timed, UnderSearch, World, type Work } from '../engine/index.ts';
 import { playCheck } from '../progress/index.ts';
 import { LONGEST_TEXT, type Prepared } from '../scenario/index.ts';

@@ -38,7 +38,7 @@ function lastFaultIn(steps: readonly Step[]): number {
   return steps.findLastIndex(({ fault }) => fault && fault.kind !== 'request');
 }
 
-/** The step with which the faults of the search have ended, or else the one after the last fault. */
+/** The step that has ended the faults of the search, or else the one after the last fault. */
 function faultsEndIn(steps: readonly Step[]): number {
   const marked = steps.findIndex(({ endsFaults, fault }) => endsFaults && fault?.kind === 'heal');
   return marked < 0 ? lastFaultIn(steps) + 1 : marked;

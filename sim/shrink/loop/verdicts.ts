@@ -33,7 +33,7 @@ export class Verdicts {
     this.table = table;
   }
 
-  /** The slots for the next `count` candidates of a shrink that has done `work`, if there is room. */
+  /** The slots for the next `count` candidates of a shrink that has done `work`. Null if full. */
   reserve(count: number, work: number): Slots | null {
     const start = this.used;
     this.used += count * WIDTH;

@@ -2,17 +2,15 @@
 import { timed, World, type WorldConfig } from '../../engine/index.ts';
 import { followSteps, joinParts, Recorder, type About, type Step } from '../../trace/index.ts';
 
-export interface Recording {
-  readonly bytes: Uint8Array;
-  /** The world after the last step. */
-  readonly world: World;
-}
-
 /**
  * Performs the steps in a world of this configuration and records a trace. The configuration must
- * come from the scenario text in `about`.
+ * come from the scenario text in `about`. `world` is that after the last step.
  */
-export function recordSteps(config: WorldConfig, steps: readonly Step[], about: About): Recording {
+export function recordSteps(
+  config: WorldConfig,
+  steps: readonly Step[],
+  about: About,
+): { readonly bytes: Uint8Array; readonly world: World } {
   const parts: Uint8Array[] = [];
   const recorder = new Recorder(about, { ...timed, name: 'shrunk', order: 'untimed' }, (part) =>
     parts.push(part),

@@ -111,8 +111,8 @@ const OTHER_SEED: readonly TimedPass[] = [
 ];
 
 /**
- * Most faults suppress events, so the way to a short run often leads through longer ones. Only if it
- * also ends in one is length made a condition.
+ * Most faults suppress events, so the way to a short run often leads through longer ones. Only if
+ * it also ends in one is length made a condition.
  */
 const NO_LONGER: readonly TimedPass[] = [
   pass('machine', (_, session) => shrinkMachine(session.fallback, session, false)),
