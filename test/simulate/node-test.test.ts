@@ -9,7 +9,7 @@ import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 const HEAD = `import { describe, test } from 'node:test';
-import { runnerTimeout } from '../../sim/support/io/running-test.ts';
+import { runnerTimeout } from './timeout.mjs';
 const show = (name) => async () => {
   await new Promise(setImmediate);
   console.log(name + '=' + runnerTimeout({})?.ms);
