@@ -26,7 +26,7 @@ export function failedWrites(tally: Readonly<Tally>): Reason[] {
   if (failed.length === 0 || tally['write-request-succeeded'] !== undefined) return [];
   const statuses = namesIn(tally, 'status').map(Number);
   // `no-request-succeeded` says more.
-  if (statuses.length > 0 && statuses.every((status) => status >= 400)) return [];
+  if (statuses.length > 0 && !statuses.some((status) => status < 400)) return [];
   const operations = failed
     .slice(0, MOST_SHOWN)
     .map(({ request, status }) => `${printable(request)} (${status})`);

@@ -122,8 +122,9 @@ export function refusalWarnings(scenario: Scenario | undefined, tally: Readonly<
   const calls = namesIn(tally, 'call-refused');
   return [
     ...(calls.length === 0 ? [] : [reason('calls-refused', { calls })]),
+    // A class has no check that it could skip to accept a harmless hook.
     ...namesIn(tally, 'hook-ignored').map((hook) =>
-      reason('loader-hook-ignored', { hook }, { programs }),
+      reason('loader-hook-ignored', { hook, ...askedFor(programs ? [hook] : []) }, { programs }),
     ),
     ...namesIn(tally, 'unconfirmed').map((doubt) => reason('unconfirmed', { doubt })),
   ];

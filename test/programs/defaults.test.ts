@@ -5,8 +5,8 @@ import { redis } from 'schism/stand-ins';
 import { expect, test } from 'vitest';
 import { showsDefect } from '../../sim/engine/index.ts';
 import { exitKindOf } from '../../sim/programs/cluster/checks/exit-kind.ts';
+import type { ProgramState } from '../../sim/programs/cluster/protocol.ts';
 import { endOf } from '../../sim/programs/linux/ending.ts';
-import type { Outputs } from '../../sim/programs/machine/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
 import { brief, called } from '../pipeline/table/results.ts';
@@ -135,8 +135,8 @@ test.each([
   ['deliberate', 1, ['2026/01/02 15:04:05 lost the lease: connection refused']],
   ['deliberate', 1, ['Error: no db', '    at open (/app/a.js:1:1)']],
 ])('the exit of an executable is %s: %i %j', (kind, code, printed) => {
-  const tick = { said: [], stderr: '' } as unknown as Outputs;
-  expect(exitKindOf(endOf(code << 8, printed, []), tick, true)).toBe(kind);
+  const state = { life: { lastTick: { said: [], stderr: '' } } } as unknown as ProgramState;
+  expect(exitKindOf(endOf(code << 8, printed, []), state, true)).toBe(kind);
 });
 
 test('an error of the network is no defect', () => {

@@ -17,7 +17,12 @@ import { draftOf, openAsWritten, type Subject } from '../../load/run/index.ts';
 import type { Check, Limits } from './check.ts';
 import { awaited } from './steps.ts';
 
-const CRASHES = ['programs/no-uncaught-error', 'programs/comes-back', 'service/no-exit'];
+const CRASHES = [
+  'programs/no-uncaught-error',
+  'programs/no-unhandled-exception',
+  'programs/comes-back',
+  'service/no-exit',
+];
 /** A seed gives another order of events on each runtime, so one run would excuse many a race. */
 const SEEDS = Array.from({ length: 12 }, (_, i) => String(8 * i));
 

@@ -77,7 +77,7 @@ export const programRows = {
       { text: "give the program runtime: 'node'", with: ['programs'] },
       { text: 'skip programs/nothing-refused if it works without the hook', with: ['programs'] },
     ],
-    grade: 'untested',
+    grade: 'if-asked',
   },
   unconfirmed: {
     message: ['the simulator may have decided this result:', '{doubt}'],

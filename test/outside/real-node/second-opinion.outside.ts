@@ -34,6 +34,18 @@ describe.skipIf(isSkipped('the real node', missingC))('the real node', () => {
       await expect(confirm(scenario)).rejects.toThrow(/only in the simulated.*runtime: 'node'/);
   });
 
+  test.each(['', 'process.exit(1)'])('judges a defect whose handler does "%s"', async (action) => {
+    const handling = (bug: string) => {
+      const run = file(`process.on('uncaughtException', () => { ${action} });
+        setTimeout(() => { ${bug} }, 100); setInterval(() => {}, 1000);`);
+      return confirm({ programs: { a: { run, restart: '1s' } } });
+    };
+    await expect(handling('null.a;')).resolves.toBeUndefined();
+    await expect(handling(`try { ${DIFFERS} } catch { null.a; }`)).rejects.toThrow(
+      /only in the sim/,
+    );
+  });
+
   test('takes no crash of a simulated peer for a confirmation', async () => {
     const crashingAt = (ms: number) => ({
       run: file(`setTimeout(() => { ${DIFFERS} }, ${ms}); setInterval(() => {}, 1000);`),
@@ -48,7 +60,10 @@ describe.skipIf(isSkipped('the real node', missingC))('the real node', () => {
   });
 
   test('does not repeat every restart of a crash loop, and can be stopped', async () => {
-    const loop = { programs: { a: { run: file('null.a;'), restart: '100ms' } }, duration: '40s' };
+    const loop = {
+      programs: { a: { run: file("throw new Error('null');"), restart: '100ms' } },
+      duration: '40s',
+    };
     let slices = 0;
     await expect(confirm(loop, () => ++slices > 50)).resolves.toBeUndefined();
     await expect(confirm(loop, () => true)).rejects.toThrow(/null.*no time to check/s);

@@ -121,10 +121,17 @@ const HOOKS = [
   [null, "require('proxyquire');"],
 ] as const;
 
+slow('a program may accept a harmless hook', async () => {
+  const keys = KINDS.program(wrapping('Module._load') + LOADS);
+  const { code, said } = await project.ask({ ...keys, skip: ['programs/nothing-refused'] });
+  expect(code, said).toBe(0);
+});
+
 for (const [kind, keysFor] of Object.entries(KINDS)) {
   slow.each(HOOKS)(`the ignored hook of a ${kind} is %s: %#`, async (hook, code) => {
     const { said } = await project.ask(keysFor(code + LOADS));
-    expect(said).toMatch(/"outcome": ?"passed"/);
+    const outcome = hook !== null && kind === 'program' ? 'inconclusive' : 'passed';
+    expect(/"outcome": ?"(\w+)"/.exec(said)?.[1]).toBe(outcome);
     expect(/"hook": ?"([^"]+)"/.exec(said)?.[1] ?? null).toBe(hook);
   });
 

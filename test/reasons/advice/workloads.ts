@@ -148,7 +148,7 @@ export const ofWorkloads: Advice = {
     ),
     fitting(
       'with the fault',
-      search(2, replicas({ ...ONE_EDIT, faults: { break: ['replica'] } })),
+      search(2, replicas({ workload: steps(), faults: { break: ['replica'] } })),
       {
         says: ['allow more runs'],
         omits: ['the fault `break`'],

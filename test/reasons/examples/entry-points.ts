@@ -5,7 +5,7 @@ import type { Verdict } from '../../../sim/pipeline/index.ts';
 import { cli, cliProcess } from '../../cli/harness.ts';
 import { called, command, verdictIn } from '../../pipeline/table/results.ts';
 import { echoNode, tickets } from '../../pipeline/table/sources.ts';
-import { IDLE, RAFT, write, writeScenario } from '../example.ts';
+import { IDLE, RAFT, run, write, writeScenario } from '../example.ts';
 import type { Example, Examples, Files } from '../example.ts';
 
 const BUDGET = ['--seed', '1', '--jobs', '1', '--runs', '2'];
@@ -32,18 +32,20 @@ const composeWith = (image: string): Files => ({
   }),
 });
 
-function maelstrom(node: string, ...more: string[]): Example {
+function maelstrom(node: string): Example {
   return () => {
     write({ 'node.cjs': node });
     const flags = '-w echo --node-count 1 --time-limit 2 --seed 1'.split(' ');
-    return command(['maelstrom', 'test', '--bin', resolve('node.cjs'), ...flags, ...more]);
+    return command(['maelstrom', 'test', '--bin', resolve('node.cjs'), ...flags]);
   };
 }
 
 /** The only client waits five seconds for a node that was killed. */
 export function killedFor(seconds: string): Example {
-  const flags = `--nemesis kill --nemesis-interval 1 --rate 100 --time-limit ${seconds}`;
-  return maelstrom(echoNode('right'), ...flags.split(' '));
+  const load = { workload: 'echo', node_count: 1, rate: 100, time_limit: `${seconds}s` };
+  const faults = [{ at: '1s', kill: 'n0', for: '500ms' }];
+  const files = { 'node.cjs': echoNode('right') };
+  return run({ maelstrom: { bin: './node.cjs', ...load }, faults }, files);
 }
 
 export async function thrownBy(work: () => unknown): Promise<Verdict> {

@@ -5,6 +5,7 @@ import { UNSETTLED_WARNING } from '../../machine/index.ts';
 import { serverOf } from '../phases/processes.ts';
 import type { ProgramState } from '../protocol.ts';
 import { crashText } from './survival.ts';
+import { swallowedBy } from './exit-kind.ts';
 import { SupervisedExits } from './supervised.ts';
 
 const stateOf = (node: NodeView | undefined) => (node?.state ?? null) as ProgramState | null;
@@ -69,7 +70,11 @@ class Exits implements Monitor {
       why === 'defect'
         ? 'this error shows a defect, which its `restart` does not excuse'
         : 'it had started, and its `restart` excuses only a failed start';
-    return exit && { ...exit, facts: [...exit.facts, { text, node: node.id }] };
+    // The exit of a handler shows no error by itself.
+    const handled = state.ended?.error === undefined ? swallowedBy(state) : undefined;
+    const texts = handled === undefined ? [text] : [handled, text];
+    const facts = texts.map((one) => ({ text: one, node: node.id }));
+    return exit && { ...exit, facts: [...exit.facts, ...facts] };
   }
 
   tallied(): readonly string[] {

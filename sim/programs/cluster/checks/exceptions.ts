@@ -7,6 +7,7 @@ import { isApplication, serverOf } from '../phases/processes.ts';
 import type { ProgramState } from '../protocol.ts';
 import { buriedExceptionIn, exceptionIn, exceptionOfStack, isHeading } from './exception-lines.ts';
 import type { PrintedException } from './exception-lines.ts';
+import { swallowedBy } from './exit-kind.ts';
 
 /** These bound the cost of a program that floods its log. */
 const MOST_EXCEPTIONS = 8;
@@ -41,7 +42,7 @@ class Exceptions implements Monitor, WarningSource {
       this.printed[node] = undefined;
       return null;
     }
-    const { swallowed } = state.life.lastTick;
+    const swallowed = swallowedBy(state);
     if (state.said.length === 0 && swallowed === undefined) return null;
     const isTested = isApplication(state.life) || serverOf(state.life)?.isUnderTest === true;
     const found =

@@ -52,7 +52,7 @@ export class SupervisedExits {
     if (process.exit !== 'none') return;
     if (state.ended !== null && state.ended.code !== 0) {
       const usual = this.hasStarted(world, state, process) ? 'in service' : 'excused';
-      const kind = exitKindOf(state.ended, state.life.lastTick, world.lastFault !== null);
+      const kind = exitKindOf(state.ended, state, world.lastFault !== null);
       const exit = kind === 'defect' ? kind : usual;
       this.set(node, { ...process, exit });
       const { key } = crashIdentity(state.program, state.ended, state.life.lastTick);

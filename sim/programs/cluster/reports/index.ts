@@ -1,7 +1,7 @@
 /** `observe` and `operation` for programs in any language, as printed lines. */
 import { ModuleError } from '../../../engine/index.ts';
 import type { Note, Operations, Outputs } from '../../machine/index.ts';
-import { EXIT, OBSERVED, WORKER_ERROR } from '../../node/index.ts';
+import { EXIT, OBSERVED, SWALLOWED, WORKER_ERROR } from '../../node/index.ts';
 import { descriptionOf, descriptionsIn, isDescription } from './description.ts';
 import { checkServer, withReport } from './raft-state.ts';
 import { BadReport, hasReport, isPlainlyReport, scan, type Fields } from './scan.ts';
@@ -15,6 +15,8 @@ export interface Reporter {
   readonly begun: number;
   /** The stack of the uncaught error that has ended a worker of `cluster` in its last tick. */
   readonly workerError?: string;
+  /** The stack of the first uncaught error that a handler has received in its last tick. */
+  readonly swallowed?: string;
 }
 
 interface Reporting {
@@ -51,18 +53,19 @@ function read(state: Reporting, outputs: Outputs): Tick {
   const notes = [...outputs.notes];
   let shown = outputs.shown && { ...state.shown, ...outputs.shown };
   let last: string | null = null;
-  let workerError: string | undefined;
+  const errors: { workerError?: string; swallowed?: string } = {};
   for (const { fields, text } of reports) {
     if ('operation' in fields) notes.push(noteOf(fields, next, text));
     else if (isDescription(fields)) descriptionOf(fields, text);
     else if (OBSERVED in fields)
       shown = { ...(shown ?? state.shown), ...(fields[OBSERVED] as Fields) };
-    else if (WORKER_ERROR in fields) workerError = fields[WORKER_ERROR] as string;
+    else if (WORKER_ERROR in fields) errors.workerError = fields[WORKER_ERROR] as string;
+    else if (SWALLOWED in fields) errors.swallowed ??= fields[SWALLOWED] as string;
     else if (!(EXIT in fields))
       [shown, last] = [withReport(shown ?? state.shown, fields, text), text];
   }
   if (shown !== null && last !== null) checkServer(shown, last);
-  state.reporter = Object.freeze({ ...next, ...(workerError !== undefined && { workerError }) });
+  state.reporter = Object.freeze({ ...next, ...errors });
   const isRead = (line: string) =>
     hasReport(line) && (outputs.stderr.includes(line) || isPlainlyReport(line));
   // A story takes the descriptions from the log.

@@ -1,4 +1,4 @@
-/** Notices hooks into Node's loader. This loader calls none, so a test with one is inconclusive. */
+/** Notices hooks into Node's loader. This loader calls none, so the verdict must tell of them. */
 import { running } from '../runtime.ts';
 import { ModuleClass } from './module-cache.ts';
 import { overlay, perProcess } from './overlay.ts';

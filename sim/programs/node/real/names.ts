@@ -7,6 +7,8 @@ export const OBSERVED = 'schism.observed';
 export const EXIT = 'schism.exit';
 /** The field of the report with the uncaught error of a worker of `cluster`. */
 export const WORKER_ERROR = 'schism.workerError';
+/** The field of the report with an uncaught error that a handler of the first process gets. */
+export const SWALLOWED = 'schism.swallowed';
 /** Set only for the first process, which removes it. */
 export const FIRST_PROCESS = 'SCHISM_FIRST_PROCESS';
 

@@ -9,7 +9,8 @@ import { isMainThread, threadId } from 'node:worker_threads';
 import { DOOR, type Door } from '../door.ts';
 import { plain } from '../plain.ts';
 import { compiled, imported } from './ask-host.ts';
-import { EXIT, FIRST_PROCESS, OBSERVED, OWN_MODULE, WORKER_ERROR, type Exit } from './names.ts';
+import { EXIT, FIRST_PROCESS, OBSERVED, OWN_MODULE, SWALLOWED, WORKER_ERROR } from './names.ts';
+import type { Exit } from './names.ts';
 
 function report(fields: object): void {
   const line = Buffer.from(`schism: ${JSON.stringify(fields)}\n`);
@@ -51,15 +52,28 @@ interface Exits {
 
 const exits = process as unknown as Exits;
 
+function stackOf(error: unknown): string {
+  const { stack } = Object(error) as { stack?: unknown };
+  return typeof stack === 'string' ? stack : typeof error === 'string' ? error : inspect(error);
+}
+
+/** A listener of our own would keep the process alive. */
+function reportSwallowed(): void {
+  const events: NodeJS.EventEmitter = process;
+  const emit = events.emit.bind(process);
+  events.emit = (event: string | symbol, ...given: unknown[]): boolean => {
+    const isError = event === 'uncaughtException' || event === 'unhandledRejection';
+    if (isError && events.listenerCount(event) > 0) report({ [SWALLOWED]: stackOf(given[0]) });
+    return emit(event, ...given);
+  };
+}
+
 /** `onCrash` gets an uncaught error for which the program has no handler. */
 function watchCrashes(onCrash: (stack: string, code: unknown) => void): void {
   const { _fatalException: handle } = exits;
   exits._fatalException = (error, isRejection) => {
     if (handle.call(process, error, isRejection)) return true;
-    const { stack, code } = Object(error) as { stack?: unknown; code?: unknown };
-    const text =
-      typeof stack === 'string' ? stack : typeof error === 'string' ? error : inspect(error);
-    onCrash(text, code);
+    onCrash(stackOf(error), (Object(error) as { code?: unknown }).code);
     return false;
   };
 }
@@ -83,6 +97,7 @@ function reportExits(): void {
 if (isMainThread && FIRST_PROCESS in process.env) {
   delete process.env[FIRST_PROCESS];
   reportExits();
+  reportSwallowed();
 } else if (isMainThread && process.send && isClusterWorker()) {
   watchCrashes((error) => report({ [WORKER_ERROR]: error }));
 }

@@ -50,7 +50,7 @@ class NoExit extends ServiceMonitor {
     const { code, error } = state.ended;
     const { hasListened, isFirst } = process;
     if (!(hasListened || (isFirst && code !== 0))) return null;
-    const kind = exitKindOf(state.ended, state.life.lastTick, world.lastFault !== null);
+    const kind = exitKindOf(state.ended, state, world.lastFault !== null);
     if (!this.covers(state, kind, hasListened)) return null;
     const hasGivenUp = world.faultsPending > 0 && world.now - world.lastFaultAt >= GIVING_UP_US;
     const isExcusable = kind === 'deliberate' || (kind === 'unhandled' && hasGivenUp);
