@@ -15,7 +15,8 @@ const DEFECT = new RegExp(
     // Rust.
     /index out of bounds|Option::unwrap\(\)|attempt to (?:divide by zero|\w+ with overflow)/,
     // Any language.
-    /failed its assertion|\b[Aa]ssertion (?:.* )?failed|killed by SIG(?:BUS|FPE|SEGV)|is deadlocked/,
+    /failed its assertion|\b[Aa]ssertion (?:.* )?failed/,
+    /killed by SIG(?:BUS|FPE|SEGV)|is deadlocked/,
   ]
     .map(({ source }) => source)
     .join('|'),

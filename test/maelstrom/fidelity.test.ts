@@ -1,4 +1,4 @@
-/** Nodes with the habits of other languages get Maelstrom's verdict, unless a reply is malformed. */
+/** Nodes with the habits of other languages get Maelstrom's verdict, except for bad replies. */
 import { expect } from 'vitest';
 import { maelstrom, nodeWith } from './harness.ts';
 import { slow } from '../helpers/slow.ts';

@@ -62,7 +62,8 @@ slow.each<[string, string, Service]>([
   ['hangs after a fault', 'failed service/no-hang',
     { answer: 'if (isUp) response.end();', onClose: '' }],
   ['never answers a write', 'failed service/no-hang', { answer: everyOther(''), call: POST }],
-  ['has a long poll', 'passed', { answer: everyOther('setTimeout(() => response.end(), 60_000);') }],
+  ['has a long poll', 'passed',
+    { answer: everyOther('setTimeout(() => response.end(), 60_000);') }],
   ['has a long poll without an end', 'inconclusive check-ended-early', { answer: everyOther('') }],
   ['has that poll, and says so', 'passed',
     { answer: everyOther(''), more: { skip: ['service/no-hang'] } }],
@@ -85,7 +86,8 @@ slow.each<[string, string, Service]>([
     restart: '1s',
   }],
   ['exits in the handler of a rejection with a defect, and is restarted', EXIT, {
-    onClose: "process.on('unhandledRejection', () => process.exit(1)); (async () => null.close())();",
+    onClose: `process.on('unhandledRejection', () => process.exit(1));
+      (async () => null.close())();`,
     restart: '1s',
   }],
   ['lacks a listener, and is restarted', 'failed service/no-exit',
@@ -113,7 +115,8 @@ slow.each<[string, string, Finally]>([
   ['no problems', 'passed', () => []],
   ['an assertion', 'passed', () => expect([1]).toHaveLength(1)],
   ['its last query', 'passed', ({ cache }) => cache.call('TIME')],
-  ['its last queries', 'passed', ({ cache }) => Promise.all([cache.call('PING'), cache.call('TIME')])],
+  ['its last queries', 'passed',
+    ({ cache }) => Promise.all([cache.call('PING'), cache.call('TIME')])],
 ])('a finally that returns %s: %s', async (_, outcome, check) => {
   const verdict = await verdictOf(async () => {
     write({ 'app.cjs': IDLE });

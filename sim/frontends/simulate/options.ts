@@ -197,7 +197,10 @@ export interface SimulateOptions<Name extends string = string> {
   readonly time?: string;
   /** Default: a fixed amount of work, and at least 36 runs; with `time`, as many as fit. */
   readonly runs?: number;
-  /** Inconclusive if time ends the search. Default: only if a timeout leaves under half of `runs`. */
+  /**
+   * The test is inconclusive if `time` or its timeout ends the search. Default: only if the timeout
+   * leaves under half of the stated `runs`, or `time` a single run.
+   */
   readonly requireAllRuns?: boolean;
   /** The test is inconclusive if a check had no evidence. It includes `requireAllRuns`. */
   readonly strict?: boolean | string;

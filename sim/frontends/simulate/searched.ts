@@ -134,7 +134,10 @@ export interface SearchOptions {
   readonly runs?: number;
   /** A limit in real time, such as `30s`. The result then depends on the machine's speed. */
   readonly time?: string;
-  /** Inconclusive if time ends the search. Default: only if a timeout leaves under half of `runs`. */
+  /**
+   * The test is inconclusive if `time` or its timeout ends the search. Default: only if the timeout
+   * leaves under half of the stated `runs`, or `time` a single run.
+   */
   readonly requireAllRuns?: boolean;
   /** The test is inconclusive if a check had no evidence. It includes `requireAllRuns`. */
   readonly strict?: boolean | string;

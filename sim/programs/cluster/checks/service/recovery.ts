@@ -127,7 +127,7 @@ export class Recovery extends ServiceMonitor {
       .filter(([route, { at }]) => now - at >= SLOW_US && (route?.workedAt ?? -1) < lastFaultAt);
   }
 
-  /** The nodes that have not listened for at least `us`. A job may close a port that nobody uses. */
+  /** The nodes that have not listened for at least `us`. A job may close an unused port. */
   private closed({ nodes, now }: World, us = 0): number[] {
     return [...this.closedSince].flatMap(([node, since]) => {
       if (since === null || now - since < us || nodes[node]?.isDestroyed === true) return [];
