@@ -124,7 +124,8 @@ export {
   stoppingAt,
   warningInSearch,
 } from './save/warning-runs.ts';
-export { warningPlace, withWarningRuns, type WarningRun } from './save/warning-runs.ts';
+export { warningIdsOf, warningPlace, withWarningRuns } from './save/warning-runs.ts';
+export type { WarningRun } from './save/warning-runs.ts';
 export { addLogToError, checkSearchable, withLog } from './save/inconclusive-log.ts';
 export { playToVerdict, type RepeatCause } from './ending/single-run.ts';
 export { exhaustWithGoals, type GoalsExhausted } from './witness/exhaust.ts';

@@ -20,7 +20,9 @@ import { followThrough, looksForHarm } from './find/follow-through.ts';
 import type { SearchTotals } from './find/totals.ts';
 import { regressionsFirst, type Findings } from './recheck/first.ts';
 import { SHARE_OF_TEST } from './recheck/share.ts';
-import { addStory, removeFound, saveFound, type FoundTrace } from './save/save-found.ts';
+import { addStory, removeFound, removeLeftOver, saveFound } from './save/save-found.ts';
+import type { FoundTrace } from './save/save-found.ts';
+import { isShortRun, LateSave, LONG_SHRINK_MS } from './save/late-save.ts';
 import { unfinished } from './save/place.ts';
 import { saveFailures, standalone, throwWithFiles, withEvidence } from './save/test-files.ts';
 import type { Explained } from './save/test-files.ts';
@@ -37,6 +39,7 @@ interface Running {
   readonly options: FindOptions;
   readonly confirmation: Confirmation;
   readonly provisional: FoundTrace[];
+  readonly lateSaves: LateSave[];
 }
 
 export async function runTest(test: Test, listener: TestListener): Promise<TestResult> {
@@ -60,10 +63,23 @@ async function runStages(
     hasThreads: (options.jobs?.threads ?? 1) > 1,
     tell: listener.tell,
   });
-  const running: Running = { test, listener, deadline, options, confirmation, provisional: [] };
-  const { totals, failures: shrunk } = await keptOrNew(test.target, running).catch(
-    (error: unknown) => throwWithFiles(error, test),
-  );
+  const running: Running = {
+    test,
+    listener,
+    deadline,
+    options,
+    confirmation,
+    provisional: [],
+    lateSaves: [],
+  };
+  const { totals, failures: shrunk } = await keptOrNew(test.target, running)
+    .catch((error: unknown) => {
+      // No report follows, so this is the last chance to save what was found.
+      for (const late of running.lateSaves) late.start();
+      throw error;
+    })
+    .finally(() => Promise.all(running.lateSaves.map((late) => late.end())))
+    .catch((error: unknown) => throwWithFiles(error, test));
   const reached = deadline.isOutOfTime() ? test.limit : null;
   const explained = await during('explaining the failure', () => explain(shrunk, running));
   const testRuns = passingRuns(testBudget(test), totals);
@@ -72,6 +88,9 @@ async function runStages(
   const saved = failures.flatMap(({ paths }) => paths?.trace ?? []);
   if (saved.length > 0)
     running.provisional.filter(({ path }) => !saved.includes(path)).forEach(removeFound);
+  // After a signal, the saved failure is itself unfinished.
+  if (saved.length > 0 && running.lateSaves.length > 0 && options.signal?.aborted !== true)
+    removeLeftOver(test.placeOf(shrunk[0]?.found?.run ?? 0));
   const bare = testVerdict(test, totals, failures);
   const verdict = await withEvidence(bare, totals, test, deadline);
   return { verdict, totals, failures, reached };
@@ -179,20 +198,38 @@ interface Announcement {
   readonly isCostly?: boolean;
 }
 
-/** Saves and shows a failure as it was found, because the user may not wait for the report. */
-async function announce(
-  { failure, run, next, isCostly = false }: Announcement,
-  { test, listener, deadline, provisional }: Running,
-): Promise<void> {
-  const { violation } = failure;
-  const violates = `Run ${run + 1} violates ${violation.invariant}`;
+/** Names a failure as it was found, and saves it unless its report is likely to come soon. */
+async function announce(found: Announcement, running: Running): Promise<void> {
+  const { test, listener, deadline } = running;
+  const { failure, run, next, isCostly = false } = found;
+  const violates = `Run ${run + 1} violates ${failure.violation.invariant}`;
   // The report follows at once.
   if (deadline.isOver() || deadline.isOutOfTime()) return listener.tell(violates);
+  const isWanted = isCostly || test.style.isVerbose === true || deadline.isWithin(LONG_SHRINK_MS);
+  if (isWanted || !isShortRun(failure))
+    return saveUnshrunk(found, running, (path) =>
+      listener.tell(`${violates}; ${next} ${path ?? 'it'}`),
+    );
+  const tellLate = (path?: string): void => {
+    if (path !== undefined) listener.tell(`Saved the run as it was found: ${path}`);
+  };
+  const save = (): Promise<void> => saveUnshrunk(found, running, tellLate);
+  running.lateSaves.push(new LateSave(save, test.options.signal));
+  listener.tell(`${violates}; ${next} it`);
+}
+
+/** The user may not wait for the report. `tell` gets the path, if the run could be saved. */
+async function saveUnshrunk(
+  { failure, run, isCostly = false }: Announcement,
+  { test, listener, deadline, provisional }: Running,
+  tell: (path?: string) => void,
+): Promise<void> {
   const place = unfinished(test.placeOf(run));
   const whole = await standalone(failure, place, test);
   const trace = deadline.reserving(() => saveFound(whole, place));
   if (trace !== null) provisional.push(trace);
-  listener.tell(`${violates}; ${next} ${trace?.path ?? 'it'}`);
+  tell(trace?.path);
+  const { violation } = failure;
   listener.onFound?.({ violation, isCostly, tellStory: () => trace && addStory(whole, trace) });
 }
 

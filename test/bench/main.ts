@@ -52,6 +52,11 @@ const benches: Readonly<Record<string, Bench>> = {
     what: 'what strategies cost beside the bare loop',
     run: async () => (await import('./search.ts')).searchBench(),
   },
+  'search-memory': {
+    what: 'the peak memory of a search of the example class, at two numbers of runs',
+    onRequest: true,
+    run: async () => (await import('./search-memory.ts')).searchMemoryBench(values),
+  },
   'search-size': {
     what: 'what an event costs in a search of 500 nodes, beside one of five',
     run: async () => (await import('./search-size.ts')).searchSizeBench(),

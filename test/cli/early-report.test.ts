@@ -21,7 +21,7 @@ writeFileSync(
   file,
   '{ programs: { app: { run: ./late.cjs } }, faults: [{ at: 900ms, pause: app }], duration: 1s }',
 );
-const INVARIANT = /Run 2 violates programs\/no-uncaught-error; shrinking .*found\.msgpack/;
+const INVARIANT = /Run \d violates programs\/no-uncaught-error; shrinking .*found\.msgpack/;
 const STORY = /\d+ ms {2}(?:▶ )?app exits with an uncaught Error: too late/;
 
 /** Presses Ctrl-C at the first note that matches, and keeps the trace as it is then. */

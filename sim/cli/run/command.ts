@@ -14,6 +14,7 @@ import {
   loadingOf,
   saveWarningOfSeed,
   verdictOf,
+  warningIdsOf,
   withWarningRuns,
   type TestOptions,
 } from '../../pipeline/index.ts';
@@ -142,7 +143,7 @@ export async function runCommand(
 }
 
 function saveWarnings(report: RunReport, flags: RunFlags, style: Session): RunReport {
-  if (report.outcome === 'interrupted') return report;
+  if (report.outcome === 'interrupted' || warningIdsOf(report.verdict).length === 0) return report;
   const { open, seed, trace } = report.plan;
   const place = trace !== null && isFile(trace.path) ? report.plan.place : null;
   const verdict = withWarningRuns(report.verdict, (id) =>

@@ -19,6 +19,7 @@ import {
   violatedBy,
   withLog,
   withOrigin,
+  warningIdsOf,
   withWarningRuns,
   writeArtifacts,
 } from '../../pipeline/index.ts';
@@ -155,7 +156,7 @@ export class PointRuns {
       : judged;
     const verdict = withWarningRuns(logged, (id) => {
       const warned = this.warnedIn.get(id);
-      if (warned === undefined || isInterrupted) return null;
+      if (warned === undefined || isInterrupted || !warningIdsOf(logged).includes(id)) return null;
       const { seed, ran } = warned;
       const place = flags.trace ? this.placeOf(seed) : null;
       return saveWarningOfSeed(ran, id, seed, { place, style: session, hasPage: flags.html });

@@ -16,6 +16,8 @@ import type { Target } from '../target.ts';
 
 /** The budget of the runs that begin afresh. */
 const FRESH = { runs: 1024, work: 150_000 };
+/** An event of a class counts as one unit, but takes about twenty times as long. */
+const FRESH_WORK_OF_CLASS = 7500;
 
 /**
  * Lets one run go on after the violation that has ended it. `repeat` performs that run for another
@@ -75,6 +77,7 @@ export async function followThrough(
   const isOfRaft = onDemandWarningsIn(given.subject).includes(first.violation.invariant);
   const aimedBy = isOfRaft ? given.subject : undefined;
   const limits = {
+    work: freshWork(given, isKept),
     isWanted,
     aimedBy,
     ...(signal && { signal }),
@@ -88,13 +91,19 @@ export async function followThrough(
   return { target, found: { ...harm, run: first.run, strategy: first.strategy }, runs };
 }
 
+/** A regression file is about its harm, so it keeps the whole budget. */
+function freshWork({ subject, seed }: Target, isKept: boolean): number {
+  const isClass = subject.prepare(seed).world.protocol.isClass === true;
+  return isClass && !isKept ? FRESH_WORK_OF_CLASS : FRESH.work;
+}
+
 /** Earlier runs had no violation, so the search for harm begins at the run of the warning. */
 async function searchFrom(
   target: Target,
   run: number,
   limits: Omit<SearchOptions, 'runs'>,
 ): Promise<Found | null> {
-  return (await search(target, { ...limits, ...FRESH, from: run, runs: run + FRESH.runs })).found;
+  return (await search(target, { ...limits, from: run, runs: run + FRESH.runs })).found;
 }
 
 /** Lies stall or crash a protocol that does not tolerate them, but the point is its safety. */

@@ -4,11 +4,11 @@ import { aside } from '../../engine/index.ts';
 import { replayStory } from '../../report/index.ts';
 import type { StoryData } from '../../report/story/index.ts';
 import { maskedValue, ownFormatOf, UsageError } from '../../support/io/index.ts';
-import { readEnds, withStory } from '../../trace/index.ts';
+import { readEnds, withStory, type TraceEnds } from '../../trace/index.ts';
 import type { Failure } from '../../play/index.ts';
 import { recordAsPlayed } from './as-played.ts';
 import { recordFailure } from './record.ts';
-import type { Place } from './place.ts';
+import { isOwn, stemOf, unfinished, type Place } from './place.ts';
 import { savedTrace } from './edits.ts';
 import { addToTrace, saveTrace } from './trace-files.ts';
 
@@ -29,7 +29,16 @@ export function saveFound(failure: Failure, place: Place): FoundTrace | null {
 
 /** Call it once the finished failure is saved. That may have replaced the file already. */
 export function removeFound({ path, bytes }: FoundTrace): void {
-  const run = readEnds(bytes);
+  removeUnfinished(path, readEnds(bytes));
+}
+
+/** The same for the file that an earlier, killed command of the same test has left. */
+export function removeLeftOver(place: Place): void {
+  const stem = stemOf(unfinished(place));
+  if (isOwn(stem, place)) removeUnfinished(`${stem}.msgpack`, savedTrace(`${stem}.msgpack`));
+}
+
+function removeUnfinished(path: string, run: TraceEnds | null): void {
   if (run === null) return;
   addToTrace(path, run, () => {
     if (savedTrace(path)?.footer?.savedBy?.isUnfinished !== true) return;

@@ -45,8 +45,12 @@ interface Destination {
 
 const HASH_DIGITS = 6;
 
-/** The warnings of a verdict that have a run. With `strict`, some of them are reasons. */
-export function warningIdsOf({ reasons, warnings = [] }: Verdict): string[] {
+/**
+ * The warnings of a verdict that get a run. With `strict`, some of them are reasons. A failed test
+ * has a run to show, so its warnings get theirs once it no longer fails.
+ */
+export function warningIdsOf({ outcome, reasons, warnings = [] }: Verdict): string[] {
+  if (outcome === 'failed') return [];
   return [...reasons, ...warnings].flatMap((one) => warningIdOf(one) ?? []);
 }
 

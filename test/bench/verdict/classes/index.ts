@@ -7,7 +7,7 @@ import { measureClass, type ClassTrial, type Report } from './measure.ts';
 
 export const ENTRY_POINTS: readonly string[] = ['property', 'search'];
 
-const GOALS = { nineInTen: 15, longest: 30 };
+const GOALS = { nineInTen: 15, longest: 30, wholeTest: 2 };
 
 export interface Choice {
   /** The names of tests. For classes: bugs, or their groups. Default: all. */
@@ -22,6 +22,7 @@ export async function reportRows(entry: string, choice: Choice): Promise<Row[]> 
   const { only, seeds, mostSeconds, against, store } = choice;
   const here: Report[] = [];
   const there: Report[] = [];
+  const factors: number[] = [];
   for (const bug of BUGS.filter((one) => only?.some((word) => isNamed(one, word)) ?? true)) {
     for (const seed of seeds) {
       const trial = { entry, bug, seed, mostSeconds };
@@ -29,7 +30,9 @@ export async function reportRows(entry: string, choice: Choice): Promise<Row[]> 
       if (report === null) continue;
       here.push(report);
       const other = against && (await measureOnce(resolve(against), trial, store));
-      if (other) there.push(other);
+      if (!other) continue;
+      there.push(other);
+      factors.push(report.found ? other.allSeconds / report.allSeconds : NaN);
     }
   }
   const rowOf = (what: string, share: number, goal: number): Row => {
@@ -46,7 +49,17 @@ export async function reportRows(entry: string, choice: Choice): Promise<Row[]> 
     rowOf('the median', 0.5, GOALS.nineInTen),
     rowOf('nine in ten', 0.9, GOALS.nineInTen),
     rowOf('the longest', 1, GOALS.longest),
+    ...(factors.length === 0 ? [] : [wholeTestRow(entry, factors)]),
   ];
+}
+
+function wholeTestRow(entry: string, factors: readonly number[]): Row {
+  return {
+    what: `${entry}: times as fast from start to report, geometric mean of ${factors.length}`,
+    measured: Math.exp(factors.reduce((sum, one) => sum + Math.log(one), 0) / factors.length),
+    goal: { atLeast: GOALS.wholeTest },
+    baseline: `each: ${factors.map(figure).join(', ')}`,
+  };
 }
 
 function isNamed({ group, name }: Bug, word: string): boolean {
@@ -78,5 +91,6 @@ function textOf(report: Report): string {
   const { found } = report;
   if (found === null) return secondsText(report);
   const stopped = found.minimal === true ? '' : ', stopped early';
-  return `${secondsText(report)} (${found.shrunkEvents} events${stopped})`;
+  const seconds = `${secondsText(report)} of ${figure(report.allSeconds)} s`;
+  return `${seconds} (${found.shrunkEvents} events${stopped})`;
 }

@@ -19,6 +19,8 @@ export interface ClassTrial {
 export interface Report {
   /** Processor seconds from the failure on. */
   readonly seconds: number;
+  /** Those of the whole test. */
+  readonly allSeconds: number;
   /** The shrunk run. Null if the test was stopped. */
   readonly found: { readonly shrunkEvents: number; readonly minimal?: boolean } | null;
   readonly stderr: string;
@@ -106,5 +108,5 @@ async function timed(args: string[], cwd: string, trial: ClassTrial): Promise<Re
   if (failedAt === null && (child.killed || child.exitCode === 0)) return null;
   if (failedAt === null) throw new Error(`${args.join(' ')} has no verdict\n${stdout}${stderr}`);
   const found = child.killed ? null : (JSON.parse(stdout) as Pick<Report, 'found'>).found;
-  return { seconds: now - failedAt, found, stderr };
+  return { seconds: now - failedAt, allSeconds: now, found, stderr };
 }
