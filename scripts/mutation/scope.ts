@@ -40,7 +40,7 @@ const RELATED = [
   /^test\/(?:invariants|own-protocol|simulator-bugs)\//,
   /^test\/(?:cli|simulate)\/verdict/,
   /^test\/pipeline\/table\/reasons/,
-  /^test\/search\/(?:choices|crash-points|exhaustive)/,
+  /^test\/search\/(?:choices|exhaustive)/,
 ];
 
 /** These compare with stored runs. They run last, to show what no other test catches. */

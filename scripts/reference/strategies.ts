@@ -41,7 +41,8 @@ const DESCRIPTIONS: Readonly<Record<string, string>> = {
   swarm: 'A timed run has a random subset of the kinds of faults.',
   takeover: 'A leader is replaced as early as possible, and clients then ask the old one.',
   timelines: 'A timed run has one to five faults at random times.',
-  turns: 'Quorums run in turn. New attempts continue from a state that a node rarely reaches.',
+  turns:
+    'One quorum after another has a turn. New attempts continue from a state that a node rarely reaches.',
 };
 
 export function strategies(): string {

@@ -18,7 +18,7 @@ export function setConditions(world: World, rng: Rng, scope: Scope): void {
   if (scope.faults !== undefined) return;
   if (isAtStart && tolerates(scope, 'wrong-clocks')) setClocksBack(world, rng);
   if (scope.extraFaults?.includes('torn-write')) tearWrites(world, rng);
-  slowDisks(world, rng);
+  slowDisks(world, rng, scope);
 }
 
 /** The next crash of each node tears its write, whichever strategy chooses that crash. */
@@ -29,9 +29,10 @@ function tearWrites(world: World, rng: Rng): void {
 }
 
 /** Sometimes slows the disks of all nodes or of one, until a check of progress ends that. */
-export function slowDisks(world: World, rng: Rng): void {
+export function slowDisks(world: World, rng: Rng, scope: Scope): void {
   const { config, protocol, nodeIds, violation } = world;
-  const mayBeSlow = config.disk.syncUs > 0 && protocol.assumesSynchrony !== true;
+  const hasFaults = scope.crashes + scope.drops + scope.duplicates + scope.partitions > 0;
+  const mayBeSlow = hasFaults && config.disk.syncUs > 0 && protocol.assumesSynchrony !== true;
   if (!mayBeSlow || violation !== null || rng.below(SLOW_DISKS_ONE_IN) > 0) return;
   const nodes = rng.below(2) === 0 ? nodeIds : [rng.among(nodeIds)];
   const byUs = rng.among(SLOW_WRITES) * Math.max(1000, config.network.latencyUs);

@@ -51,22 +51,6 @@ export function scaledLength(context: SearchContext, number: number, usual: numb
   return Math.min(events, LONGEST * context.scope.horizon);
 }
 
-/** One run in `oneIn` learns `factor` times longer, and so on for some steps. */
-const LEARNING = { oneIn: 4, factor: 8, steps: 3, stepsIfCostlyToCopy: 2 };
-
-/**
- * The budget of a run that learns. Most get `usual`, and a few get long enough to fill a store.
- * Those get most of the work, because only they reach what the other strategies miss.
- */
-export function learningTime(context: SearchContext, number: number, usual: number): number {
-  const rng = new Rng(context.seedOf(number) + 13);
-  const isCostly = context.copy(0, timed).protocol.isCostlyToCopy === true;
-  let steps = isCostly ? LEARNING.stepsIfCostlyToCopy : LEARNING.steps;
-  let budget = usual;
-  while (steps-- > 0 && rng.below(LEARNING.oneIn) === 0) budget *= LEARNING.factor;
-  return budget;
-}
-
 /** How many times longer a long run is. */
 export function stretchOf(context: SearchContext): number {
   const { decisions, least, most } = LONG_RUNS;

@@ -62,7 +62,7 @@ export class Runner {
     });
   }
 
-  /** Like `run`, but a timed run yields regularly, so that the caller can abandon it. */
+  /** Like `run`, but a long run yields regularly, so that the caller can abandon it. */
   *inSlices(strategy: SearchStrategy, runSeed: number): Generator<void, Played, void> {
     try {
       const runs = this.runsOf(strategy);

@@ -152,7 +152,7 @@ describe('schism mutants', () => {
       '--seeds',
       '1',
       '--strategy',
-      'follow',
+      'random-walk',
     ];
     const { code, out } = await cli(['mutants', ...args]);
     expect(code).toBe(3);

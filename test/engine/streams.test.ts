@@ -142,7 +142,7 @@ describe('parts of a stream', () => {
 test('a search delays stream parts, but neither drops nor duplicates them', () => {
   const scope = { ...defaultScope, crashes: 0, drops: 50, duplicates: 50 };
   const faults = new Set<string>();
-  for (let seed = 0; seed < 20; seed++) {
+  for (let seed = 0; seed < 60; seed++) {
     const world = idle({ nodes: 2 }).fork(new RandomWalk(seed));
     for (const number of upTo(30)) note(world, number);
     // Ordinary messages are still dropped and duplicated.

@@ -17,14 +17,14 @@ function file(name: string, text: string): string {
 
 const strategy = 'random-walk';
 
-/** A seed whose first failure is in the second block, which a worker runs. */
+/** A seed whose first failure is in the second batch, which a worker runs. */
 async function lateSeed(path: string): Promise<string> {
   const target = { subject: subject(readFileSync(path, 'utf8')), strategy };
   for (let seed = 3; seed < 100; seed++) {
     const { found } = await searchRuns({ ...target, seed: String(seed) }, { runs: 2 * BATCH });
     if (found !== null && found.run >= BATCH) return String(seed);
   }
-  throw new Error('no seed fails first in the second block');
+  throw new Error('no seed fails first in the second batch');
 }
 
 test('what is found is the same for any number of jobs', async () => {
@@ -86,8 +86,8 @@ cluster_config: { nodes: 3 }
 seed: 5
 `,
   );
-  // The worker runs the second block.
-  const args = ['search', mortal, '--runs=1030', '--strategy=pos', '--json', '--out', folder];
+  // The worker runs the second batch.
+  const args = ['search', mortal, '--runs=1030', '--strategy=pct', '--json', '--out', folder];
   const result = await cli([...args, '--jobs', '2']);
   expect(existsSync(join(folder, 'died'))).toBe(true);
   expect(result.err).toMatch(/a worker died during runs 1024 to 1029 of seed 5: .*code 9/);

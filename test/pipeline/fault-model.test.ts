@@ -215,7 +215,7 @@ seed: 1
     expect(inFile.err).toContain('wrong.yaml:6:');
   });
 
-  test.each(['swarm', 'liveness', 'exhaustive'])(
+  test.each(['swarm', 'stalls', 'exhaustive'])(
     'and %s, which cannot keep to it, is refused',
     async (name) => {
       const { code, err } = await cli([

@@ -16,13 +16,12 @@ test.each([
   [raft, 'portfolio', true],
   [{ ...raft, protocol: 'multi-paxos' }, 'portfolio', true],
   [{ ...raft, skip: [PROGRESS] }, 'portfolio', false],
-  [{ ...raft, skip: [PROGRESS] }, 'liveness', false],
+  [{ ...raft, skip: [PROGRESS] }, 'stalls', false],
   [{ ...raft, invariants: ['raft/election-safety'] }, 'portfolio', true],
   [{ ...raft, invariants: ['raft/liveness'], expect: 'violates' as const }, 'portfolio', false],
   [{ ...raft, invariants: ['raft/liveness'], expect: 'violates' as const }, 'attack', false],
   [replication, 'portfolio', false],
-  [replication, 'liveness', true],
-  [replication, 'phases-liveness', true],
+  [replication, 'stalls', true],
   [{ ...replication, invariants: [PROGRESS] }, 'portfolio', true],
 ])('a search of %j by %s checks progress: %s', (scenario, strategy, isChecked) => {
   const { scope } = searchFor({ subject: subject(scenario), seed: '1', strategy });

@@ -43,7 +43,7 @@ slow.each(FORMS)(
 
 slow.each([
   ['portfolio', /aimed the attack in 1 of 1 searches[^]*found 1 of them/],
-  ['restarts', /found none of them/],
+  ['phases', /found none of them/],
 ])('schism mutants says whether early warnings have helped %s', async (strategy, said) => {
   const only = ['--only', ...mutants, '--seeds', '1', '--jobs', '1'];
   expect((await cli(['mutants', ...only, '--strategy', strategy])).out).toMatch(said);

@@ -7,6 +7,7 @@ import { subject, type Subject } from '../../sim/load/run/index.ts';
 import { searchOf } from '../../sim/pipeline/index.ts';
 import { Dice } from '../../sim/search/adversary/dice.ts';
 import { Conflicts } from '../../sim/search/adversary/conflicts.ts';
+import { drain } from '../../sim/search/strategies/timed.ts';
 import { Explorer } from '../../sim/search/adversary/explorer.ts';
 import { adversary } from '../../sim/search/adversary/index.ts';
 import { Knowledge } from '../../sim/search/adversary/knowledge.ts';
@@ -139,6 +140,6 @@ slow('large states count against the budget of a run', () => {
     subject({ protocol: './growing.ts', ...four }, { protocol, invariants: [] }),
   );
   const explorer = new Explorer(context, context.copy(0, timed));
-  expect(explorer.run(new Dice(1), 2000).violation).toBeNull();
+  expect(drain(explorer.run(new Dice(1), 2000)).violation).toBeNull();
   expect(explorer.knowledge.steps).toBeLessThan(1000);
 });

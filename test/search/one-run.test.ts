@@ -7,7 +7,7 @@ import { perform } from '../../sim/frontends/campaign/perform.ts';
 import { sourceOf } from '../../sim/load/run/index.ts';
 import { task } from '../../sim/pipeline/find/search.ts';
 import { search, searchFor } from '../../sim/pipeline/index.ts';
-import { exploreBatch, Runner, type Search } from '../../sim/search/index.ts';
+import { exploreBatch, runBatch, Runner, type Search } from '../../sim/search/index.ts';
 import { slow } from '../helpers/slow.ts';
 
 const RUNS = 24;
@@ -65,4 +65,14 @@ slow.each([leased, lying])('no strategy of $protocol remembers an earlier run', 
     const ends = [1, 2, 3].map((seed) => fingerprintText(used.run(strategy, seed).world));
     expect(fingerprintText(new Runner(searched).run(strategy, 3).world)).toBe(ends[2]);
   }
+});
+
+test.each([
+  ['futures', leased],
+  ['turns', leased],
+  ['adversary', lying],
+])('a time limit can end a run of %s', (strategy, scenario) => {
+  const playing = runBatch(searchFor({ subject: subject(scenario), seed: '1', strategy }), 0, 1);
+  expect(playing.next().done).toBe(false);
+  expect(playing.next(false)).toMatchObject({ done: true, value: { runs: 0 } });
 });

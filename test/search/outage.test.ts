@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { subject } from '../../sim/api/property.ts';
 import type { World } from '../../sim/engine/index.ts';
 import { hasTotalOutages } from '../../sim/pipeline/find/deep-bugs.ts';
-import { searchOf } from '../../sim/pipeline/index.ts';
+import { searchFor, searchOf } from '../../sim/pipeline/index.ts';
 import { unusedKeys } from '../../sim/scenario/index.ts';
 import { explore, LONG_OUTAGE_US, only, SearchContext } from '../../sim/search/index.ts';
 import { outage } from '../../sim/search/strategies/outage.ts';
@@ -73,12 +73,13 @@ slow.each([
 });
 
 slow.each([
-  [['txn-own-commit-undone'], 'transactions/votes-last'],
+  [['txn-own-commit-undone'], 'history/linearizable'],
   [[], undefined],
 ])('a retry of commit-over-raft with %j outlives its session', (mutants, violated) => {
-  const workload = { clients: 2, operations: 'list-append' };
-  const cluster = search({ protocol: 'commit-over-raft', mutants, workload });
-  const { found } = explore({ ...cluster, portfolio: only(outage) }, { runs: 150 });
+  const workload = { clients: 2, operations: 'list-append' as const };
+  const cluster = subject({ ...raft, protocol: 'commit-over-raft', mutants, workload });
+  const outages = searchFor({ subject: cluster, seed: '2', strategy: outage.name });
+  const { found } = explore(outages, { runs: 150 });
   expect(found?.violation.invariant).toBe(violated);
 });
 
@@ -113,8 +114,8 @@ slow('an outage brings no destroyed node back', () => {
 test("a user's protocol gets outages only on request", () => {
   const own = (keys: object) =>
     hasTotalOutages(subject({ ...raft, protocol: './test/examples/lock.ts', ...keys }, lock));
-  expect(own({})).toBeUndefined();
-  expect(own({ total_outages: true })).toBe('asked');
+  expect(own({})).toBe(false);
+  expect(own({ total_outages: true })).toBe(true);
 });
 
 slow.each([

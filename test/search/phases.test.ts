@@ -1,8 +1,9 @@
 /** `phases` finds bugs that are many rounds deep, and its runs can be replayed. */
 import { expect, test } from 'vitest';
 import { EventKind, type Observer, type Request, type World } from '../../sim/engine/index.ts';
+import { searchedSubject } from '../../sim/cli/mutants/search.ts';
 import { historyOf } from '../../sim/history/index.ts';
-import { searchOf } from '../../sim/pipeline/index.ts';
+import { searchFor, searchOf } from '../../sim/pipeline/index.ts';
 import type { MutantEntry } from '../../sim/scenario/index.ts';
 import { explore, faultless, only, SearchContext, StepNotes } from '../../sim/search/index.ts';
 import { demandProgress } from '../progress/demand.ts';
@@ -16,9 +17,10 @@ import { errors, subjectWith } from '../helpers/mutant-trial.ts';
 import { runText } from '../helpers/scenario-run.ts';
 import { slow } from '../helpers/slow.ts';
 
-function searchFor(id: string, strategy = phases) {
-  const mutant = errors.find((one) => one.id === id) as MutantEntry;
-  return searchOf(subjectWith(mutant), { seed: '1', portfolio: only(strategy) });
+const mutantNamed = (id: string) => errors.find((one) => one.id === id) as MutantEntry;
+
+function phasesOf(id: string) {
+  return searchOf(subjectWith(mutantNamed(id)), { seed: '1', portfolio: only(phases) });
 }
 
 const deep = [
@@ -29,7 +31,7 @@ const deep = [
 slow.each(deep.slice(0, amount(1, 2)))(
   'phases find %s, in steps that violate %s again',
   (id, invariant) => {
-    const search = searchFor(id);
+    const search = phasesOf(id);
     const found = explore(search, { runs: 1000 }).found as Found;
     const world = worldOf(search, found);
     followSteps(world, found.steps);
@@ -41,7 +43,8 @@ test.each([
   ['paxos-nack-missing', 'multi-paxos/liveness'],
   ['pbft-backup-timer-not-started', 'pbft/liveness'],
 ])('the check of `stalls` finds that %s violates %s', (id, invariant) => {
-  const { found } = explore(searchFor(id, stalls), { runs: 500 });
+  const target = { subject: searchedSubject(mutantNamed(id)), seed: '2', strategy: stalls.name };
+  const { found } = explore(searchFor(target), { runs: 500 });
   expect(found?.violation.invariant).toBe(invariant);
 });
 

@@ -66,7 +66,8 @@ test.each([
     return new World({ ...config, invariants: [...config.invariants, counting] }, strategy);
   };
   expect(explore({ ...search, makeWorld }, { runs }).found).toBeNull();
-  expect(withTwoLeaders.size).toBeGreaterThan(runs / 2);
+  // With leases, half of the runs follow no plan.
+  expect(withTwoLeaders.size).toBeGreaterThan(runs / (reads === 'lease' ? 4 : 2));
 });
 
 test('no progress is demanded of a lone server that the search has kept from acting', () => {

@@ -3,13 +3,13 @@ import { expect, test } from 'vitest';
 import { subject } from '../../sim/load/run/index.ts';
 import { searchOf } from '../../sim/pipeline/index.ts';
 import { explore, only, SearchContext, type Scope } from '../../sim/search/index.ts';
-import { phases } from '../../sim/search/phases/index.ts';
 import { scaledLength } from '../../sim/search/run-length.ts';
+import { phasesWith } from '../helpers/phases-variant.ts';
 import { slow } from '../helpers/slow.ts';
 
 function searchIn(protocol: string, keys: object = {}, scope: Partial<Scope> = {}) {
   const cluster = { protocol, cluster_config: { nodes: 3 }, workload: { clients: 2 }, ...keys };
-  return searchOf(subject(cluster), { seed: '1', portfolio: only(phases), scope });
+  return searchOf(subject(cluster), { seed: '1', portfolio: only(phasesWith('plain')), scope });
 }
 
 function lengthsIn({ makeWorld, scope }: ReturnType<typeof searchIn>): number[] {

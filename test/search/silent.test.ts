@@ -19,7 +19,7 @@ slow.each(strategies.map((strategy) => [strategy.name, strategy] as const))(
   `%s finds nothing wrong with clean Raft in its share of ${EVENTS} events`,
   (_name, strategy) => {
     let events = 0;
-    // A budget of events ends only with a block of runs, which is many times the share.
+    // A budget of events ends only with a batch of runs, which is many times the share.
     for (let round = 0; events < EVENTS / strategies.length; round++) {
       for (const world of worlds) {
         const search = raftSearch({ ...world, seed: `silent ${round}`, portfolio: only(strategy) });

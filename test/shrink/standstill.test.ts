@@ -120,7 +120,7 @@ describe('the fault-free phase', () => {
 });
 
 describe('a failure that a search found', () => {
-  slow.each(['swarm', 'timelines', 'liveness'])('with %s shrinks', async (strategy) => {
+  slow.each(['swarm', 'timelines', 'stalls'])('with %s shrinks', async (strategy) => {
     const scenario = subject({
       protocol: 'multi-paxos',
       mutants: ['paxos-dueling'],
@@ -148,7 +148,7 @@ describe(PROGRESS, () => {
     [1, 2, 3, 4].flatMap((value) => [`request ${to} put x ${value}`, `run ${gap}`]);
 
   test('leaves a scenario and a trace when the strategy stalls finds it', async () => {
-    const failure = await failureOfSearch(log(waitsForAll), 'liveness');
+    const failure = await failureOfSearch(log(waitsForAll), 'stalls');
     expect(failure.violation.invariant).toBe(PROGRESS);
     expectShrunk(failure, 0, 'options');
   });

@@ -1,5 +1,6 @@
 /** Makes attempts: a few turns each, from an initial world or from a kept position. */
 import { timed, type World } from '../../engine/index.ts';
+import type { Attempts } from '../learning.ts';
 import { confirm, Origin, type Plan } from '../light/index.ts';
 import type { Played, SearchContext, Watch } from '../search-strategy.ts';
 import type { Dice } from './dice.ts';
@@ -45,11 +46,12 @@ export class Explorer {
   }
 
   /** Makes attempts for about `budget` steps. The engine performs those that fail, and the last. */
-  run(dice: Dice, budget: number, watch?: Watch): Played {
+  *run(dice: Dice, budget: number, watch?: Watch): Attempts {
     const { knowledge } = this;
     knowledge.dice = dice;
     let events = 0;
     for (let attempts = 1; ; attempts++) {
+      if (attempts > 1) yield;
       const { status, origin, plan } = this.attempt().world;
       const { steps, bytesRead } = knowledge;
       const overhead = attempts * STEPS_PER_ATTEMPT + bytesRead / BYTES_PER_STEP;

@@ -1,7 +1,7 @@
 /** The `adversary` strategy: Byzantine nodes that learn what to say, in light worlds. */
 import { timed } from '../../engine/index.ts';
+import { learningRuns } from '../learning.ts';
 import { hasLightWorld } from '../light/index.ts';
-import { learningTime } from '../run-length.ts';
 import type { SearchStrategy } from '../search-strategy.ts';
 import { turns } from '../turns/index.ts';
 import { Dice } from './dice.ts';
@@ -20,12 +20,8 @@ export const adversary: SearchStrategy = {
     const correct = model.correctNodes.length;
     const hasLies = scope.lies > 0 && correct > 0 && correct < model.nodes.length;
     if (!hasLies || !hasLightWorld(model, scope)) return turns.begin(context);
-    return {
-      run(number, watch) {
-        const steps = learningTime(context, number, USUAL_STEPS);
-        const explorer = new Explorer(context, context.copy(0, timed));
-        return explorer.run(new Dice(context.seedOf(number)), steps, watch);
-      },
-    };
+    return learningRuns(context, USUAL_STEPS, (seed, steps, watch) =>
+      new Explorer(context, context.copy(0, timed)).run(new Dice(seed), steps, watch),
+    );
   },
 };

@@ -1,4 +1,4 @@
-/** Turns the messages of a library into rivals of a true message. All messages here are flat. */
+/** Makes rivals of a true message from the messages of a library. All messages here are flat. */
 import { contentHash } from '../../engine/index.ts';
 import { distance, grafts, hasEvidence, inPlaceOf, kindOf } from '../../faults/index.ts';
 import { positionsOf, slotsIn, takenOver, withFalseEvidence } from '../../faults/index.ts';

@@ -178,9 +178,9 @@ function typeOf({ payload }: PendingEvent): unknown {
 function foremost({ world }: Driver, correct: readonly number[], dice: Dice): number {
   const decidedBy = (node: number): number => observationOf(world, node)?.decided ?? 0;
   const most = Math.max(...correct.map(decidedBy));
-  const turn = dice.below(correct.length);
+  const place = dice.below(correct.length);
   const ahead = correct.filter((node) => decidedBy(node) === most);
-  return ahead[turn % ahead.length] ?? -1;
+  return ahead[place % ahead.length] ?? -1;
 }
 
 function cutOf(

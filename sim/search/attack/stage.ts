@@ -83,7 +83,7 @@ export class Stage {
     }
   }
 
-  /** Fires the timer that starts an epoch. A class has no cheap copy, so it gets each in turn. */
+  /** Fires the timer that starts an epoch. A class has no cheap copy, so all its timers are tried. */
   private timeOut(node: number): void {
     const { driver } = this;
     const timers = driver.timersOf(node);

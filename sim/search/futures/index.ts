@@ -3,11 +3,10 @@
  * futures from it. So a chain of rare steps costs the sum of their odds, and not their product.
  */
 import { aside, timed, type World } from '../../engine/index.ts';
+import { learningRuns, type Attempts } from '../learning.ts';
 import { readAtReplacedLeader, rivalsIn } from '../read-probe/index.ts';
 import { Rng } from '../rng.ts';
-import { learningTime } from '../run-length.ts';
 import type { Played, SearchContext, SearchStrategy, Watch } from '../search-strategy.ts';
-import { unlessSynchronous } from '../turns/index.ts';
 import { factsOf } from './facts.ts';
 import { Player, type Position } from './player.ts';
 import { Store } from './store.ts';
@@ -21,10 +20,9 @@ export const futures: SearchStrategy = {
   name: 'futures',
   source: 'multilevel splitting: short futures of worlds with new facts, in time order (Schism)',
   begin: (context) =>
-    unlessSynchronous(context, (number, watch) => {
-      const events = learningTime(context, number, context.scope.horizon);
-      return new Explorer(context).run(new Rng(context.seedOf(number)), events, watch);
-    }),
+    learningRuns(context, context.scope.horizon, (seed, events, watch) =>
+      new Explorer(context).run(new Rng(seed), events, watch),
+    ),
 };
 
 /** Where a future has ended. */
@@ -49,9 +47,10 @@ class Explorer {
   }
 
   /** Plays about `budget` events. The result is the future that fails, or the last. */
-  run(rng: Rng, budget: number, watch?: Watch): Played {
+  *run(rng: Rng, budget: number, watch?: Watch): Attempts {
     // Futures count too, because nothing may be left to happen in a world.
     for (let count = 1; ; count++) {
+      if (count > 1) yield;
       const { position, isSuspect } = this.future(rng);
       const repeat = (again?: Watch): Played =>
         this.judge({ position: this.player.replay(position, again), isSuspect }, again);

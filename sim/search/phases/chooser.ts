@@ -3,7 +3,7 @@ import type { ChoiceClass, Choices } from '../../engine/index.ts';
 import { Rng, entryAt } from '../rng.ts';
 import { drawSettings, type Settings } from './settings.ts';
 
-/** Returns a choice when its turn comes, or -1 if it is not possible then. */
+/** Returns a choice when it is due, or -1 if it is not possible then. */
 export type Move = () => number;
 
 export class Chooser extends Rng {

@@ -13,7 +13,7 @@ const VALUES = {
   /** A single message is held back. */
   stray: [0, 0, 4, 15],
   /** Another phase begins when the network is quiet. */
-  turn: [4, 15, 40],
+  newPhase: [4, 15, 40],
   /** A new phase also begins after this many actions without a new leader or decision. */
   patience: [3, 6, 16],
   /** While the leader is isolated, the next action is a timeout among the others. */
@@ -26,7 +26,7 @@ const VALUES = {
    */
   watches: ['all', 'leaders', 'new leaders', 'answers', 'answers'],
   /** Another phase begins right after such a change. */
-  turnAtChange: [0, 10, 30, 30],
+  phaseAtChange: [0, 10, 30, 30],
   /** The changed node crashes. */
   crashAtChange: [0, 0, 0, 4, 15],
   /** The changed node receives its held messages. */
@@ -67,7 +67,7 @@ const VALUES = {
   crash: [0, 0, 4],
   twin: [0, 0, 0, 15],
   /** A Byzantine node starts a phase as its twin or with amnesia. */
-  twinAtTurn: [0, 0, 90],
+  twinAtPhase: [0, 0, 90],
   /** A copy of a message is held back. */
   duplicate: [0, 0, 5],
   /** Byzantine nodes forge a type of message. */

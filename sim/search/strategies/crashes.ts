@@ -88,7 +88,7 @@ function keepsNodeDown(world: World): boolean {
 }
 
 /**
- * Nodes crash in turn, from a write on. Either the last one survives, and its helpers fail while it
+ * Nodes crash one by one, from a write on. Either the last survives, and its helpers fail while it
  * recovers. Or all fail, and the first returns alone, having missed the most.
  */
 function cascade(world: World, rng: Rng, scope: Scope): void {

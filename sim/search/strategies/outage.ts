@@ -71,7 +71,7 @@ class Outage implements Strategy {
 
   play(): Played {
     const { scope } = this.context;
-    slowDisks(this.world, this.rng);
+    slowDisks(this.world, this.rng, scope);
     this.goOn(1 + this.rng.below(4 * scope.horizon));
     const mayCutPower = this.mayCutPower();
     const mayCutNetwork =

@@ -11,7 +11,7 @@ import { Rng } from '../rng.ts';
 import type { ScopedBounds } from '../bounds.ts';
 import { swarmWeights, weighted, weightsOf, type Weights } from '../weights.ts';
 
-/** Actions that may happen out of turn. Firing a timer early advances time to its deadline. */
+/** Actions that may happen out of order. Firing a timer early advances time to its deadline. */
 const actions = weightsOf({
   client: 30,
   timer: 30,

@@ -1,4 +1,5 @@
 /** One run of `turns`. It makes attempts: a few turns each, from the initial world or from a kept one. */
+import type { Attempts } from '../learning.ts';
 import type { Rng } from '../rng.ts';
 import type { Played, SearchContext, Watch } from '../search-strategy.ts';
 import { LATEST_CHECK_US, owesProgress, withProgressCheck } from '../strategies/end-run.ts';
@@ -39,8 +40,9 @@ export class Explorer {
   }
 
   /** Makes attempts for about `budget` events. The result is the one that fails, or the last. */
-  run(rng: Rng, budget: number, watch?: Watch): Played {
+  *run(rng: Rng, budget: number, watch?: Watch): Attempts {
     for (let attempts = 1; ; attempts++) {
+      if (attempts > 1) yield;
       const position = this.attempt(rng);
       const checkSeed = this.isCheckDue(position) ? rng.bits() : null;
       const repeat = (again?: Watch): Played =>

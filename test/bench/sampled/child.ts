@@ -2,7 +2,7 @@
 import { changed, subject, type ProtocolModule } from '../../../sim/load/run/index.ts';
 import { searchFor } from '../../../sim/pipeline/target.ts';
 import { earlyWarningsOf, setting } from '../../../sim/scenario/index.ts';
-import { runBatch, type Portfolio, type Search } from '../../../sim/search/index.ts';
+import { runBatch, type Found, type Portfolio, type Search } from '../../../sim/search/index.ts';
 
 export interface Plan {
   readonly seeds: readonly string[];
@@ -54,7 +54,10 @@ export function timed(search: Search, limitMs: number): Searched {
     const { done, value } = playing.next(ms < limitMs);
     const { user, system } = process.cpuUsage(since);
     ms = Math.round((user + system) / 1000);
-    if (done === true) return { finder: value.found?.strategy ?? null, ms, runs: value.runs };
+    if (done !== true) continue;
+    // Another checkout may have another name for the field `strategy`.
+    const { strategy: finder = 'unknown' }: Partial<Found> = value.found ?? {};
+    return { finder: value.found === null ? null : finder, ms, runs: value.runs };
   }
 }
 

@@ -1,0 +1,39 @@
+/** The runs of the strategies that keep a store of rare worlds. A store lasts for one run. */
+import { timed } from '../engine/index.ts';
+import { Rng } from './rng.ts';
+import type { Played, Runs, SearchContext, Watch } from './search-strategy.ts';
+import { crashes } from './strategies/crashes.ts';
+import { drain } from './strategies/timed.ts';
+import { timelines } from './strategies/timelines.ts';
+
+/** One run in `oneIn` learns `factor` times longer, and so on for some steps. */
+const LEARNING = { oneIn: 4, factor: 8, steps: 3, stepsIfCostlyToCopy: 2 };
+
+/** Yields between attempts, so that a time limit can end a long run. */
+export type Attempts = Generator<void, Played, void>;
+
+/**
+ * Most runs get the `usual` budget, and a few get long enough to fill a store. Those have most of
+ * the work, because only they reach what the other strategies miss.
+ */
+export function learningRuns(
+  context: SearchContext,
+  usual: number,
+  attempts: (seed: number, budget: number, watch?: Watch) => Attempts,
+): Runs {
+  const { protocol } = context.copy(0, timed);
+  // An attempt delays messages, which such a protocol need not survive.
+  if (protocol.assumesSynchrony === true)
+    return (context.scope.faults === undefined ? crashes : timelines).begin(context);
+  const inSlices = (number: number, watch?: Watch): Attempts => {
+    const seed = context.seedOf(number);
+    const rng = new Rng(seed + 13);
+    let steps = protocol.isCostlyToCopy === true ? LEARNING.stepsIfCostlyToCopy : LEARNING.steps;
+    let budget = usual;
+    while (steps-- > 0 && rng.below(LEARNING.oneIn) === 0) budget *= LEARNING.factor;
+    return attempts(seed, budget, watch);
+  };
+  const run: Runs['run'] = (number, watch) => drain(inSlices(number, watch));
+  // A class is supervised, which is much cheaper for a whole run than for each event.
+  return protocol.isClass === true ? { run } : { run, inSlices };
+}
