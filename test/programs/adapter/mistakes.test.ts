@@ -20,8 +20,7 @@ function adapterWith(changed: Readonly<Record<string, string | undefined>>): str
     body === '' ? '' : `  async ${name}({ key, value, from, to }) { ${body}; },`,
   );
   return project.adapter(`import { NoEffect } from 'schism';
-import { call } from './call.ts';
-import { listOf } from '../../../sim/frontends/try/schemas.ts';
+import { call, listOf } from './call.ts';
 export default (host) => ({
 ${methods.join('\n')}
 });`);
