@@ -1,5 +1,5 @@
 /** The peak memory of a search of the example class, which must not grow with its runs. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { BUILT, costOf } from './process.ts';
@@ -25,8 +25,10 @@ export function searchMemoryBench({ against }: { readonly against?: string }): {
 function peaksOf(checkout: string): number[] {
   const folder = mkdtempSync(join(tmpdir(), 'schism-bench-'));
   try {
-    const protocol = join(checkout, 'test/examples/consensus/node.ts');
-    const scenario = { protocol, cluster_config: { nodes: 3 }, seed: 1 };
+    cpSync(join(checkout, 'test/examples/consensus'), folder, { recursive: true });
+    mkdirSync(join(folder, 'node_modules'));
+    symlinkSync(checkout, join(folder, 'node_modules/schism'));
+    const scenario = { protocol: './node.ts', cluster_config: { nodes: 3 }, seed: 1 };
     writeFileSync(join(folder, 'class.yaml'), JSON.stringify(scenario));
     const command = [join(checkout, BUILT), 'search', 'class.yaml', '-j1', '--runs'];
     return RUNS.map((runs) => costOf([...command, String(runs)], [0], folder).peakMb);
