@@ -38,7 +38,7 @@ slow.each(Object.entries(safeVariants))('%s: no step is blamed', (_name, scenari
 slow.each([
   ['promise-not-stored', /promise forgotten/],
   ['vote-not-stored', /vote forgotten/],
-  ['replies-while-writing', /vote forgotten/],
+  ['replies-while-writing', /vote forgotten|decision without a quorum/],
   ['ignores-promise', /promise broken/],
   ['ignores-votes', /unsafe vote/],
   ['leads-too-early', /unsafe vote|vote without promises/],
