@@ -18,7 +18,7 @@ const DESCRIPTIONS: Readonly<Record<string, string>> = {
     'Nodes crash, but all messages arrive on time. It is for protocols with `assumesSynchrony`.',
   futures:
     'Time passes only as far as each step needs it. ' +
-    'Many short attempts continue from each state with a new combination of facts. It is for leases.',
+    'Many short attempts continue from each state with new facts. It is for leases.',
   'leader-changes':
     'A timed run deposes each new leader of [a Raft server](../your-raft.md) early in its term.',
   'extra-faults':
@@ -42,7 +42,8 @@ const DESCRIPTIONS: Readonly<Record<string, string>> = {
   takeover: 'A leader is replaced as early as possible, and clients then ask the old one.',
   timelines: 'A timed run has one to five faults at random times.',
   turns:
-    'One quorum after another has a turn. New attempts continue from a state that a node rarely reaches.',
+    'One quorum after another has a turn. ' +
+    'New attempts continue from a state that a node rarely reaches.',
 };
 
 export function strategies(): string {

@@ -22,7 +22,7 @@ export function latestBroadcast(
 
 /**
  * If the test asks for cut broadcasts, a node that has just sent several messages may crash between
- * two of them. The choice depends only on the world, so that a run can be repeated from its choices.
+ * two of them. The choice depends only on the world, so a run can be repeated from its choices.
  */
 export function crashOf(world: World, node: number, { extraFaults }: Scope): Fault {
   const id = world.nodeIds[node] as string;

@@ -1,3 +1,4 @@
+/** Only the runs of `phases` that draw one variant. */
 import type { SearchStrategy } from '../../sim/search/index.ts';
 import { phases, phasesRuns, type Variant } from '../../sim/search/phases/index.ts';
 

@@ -1,4 +1,4 @@
-/** Bugs that show only while a write is under way. */
+/** Bugs that show only while a write is in progress. */
 import { expect, test } from 'vitest';
 import type { AnyMessage, Invariant, Monitor, Protocol } from '../../sim/engine/index.ts';
 import { subject } from '../../sim/load/run/index.ts';

@@ -13,7 +13,8 @@ export const search: Soak = {
     const { strategy, nodes } = cases[index] as (typeof cases)[number];
     const searched = raftSearch({ nodes, seed: 'soak', portfolio: only(strategy) });
     const { found, events } = explore(searched, { events: amount / 2 });
-    const alarm = `${strategy.name}, ${nodes} nodes, run ${found?.run}: ${found?.violation.message}`;
+    const place = `${strategy.name}, ${nodes} nodes, run ${found?.run}`;
+    const alarm = `${place}: ${found?.violation.message}`;
     return { done: events / strategies.length, alarms: found === null ? [] : [alarm] };
   },
 };

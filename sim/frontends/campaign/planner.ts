@@ -3,7 +3,7 @@
  * are applied in batch order regardless of when they arrive. Round r + 2 is planned when round r
  * completes, so workers can run round r + 1 while the slowest batch of round r finishes.
  */
-import { defaultPortfolio } from '../../search/index.ts';
+import { DEFAULT_STRATEGY } from '../../pipeline/index.ts';
 import { asPlayed, idOf, shrinkJob } from './records.ts';
 import type { Job, Manifest, JobResult, BatchResult, Target } from './records.ts';
 import { Share } from './shares.ts';
@@ -39,7 +39,7 @@ interface Batch {
  * Starting and checking a run costs about as much as this many events, even if the run is empty.
  */
 const MIN_RUN_EVENTS = 50;
-/** Even with few runs, each scenario gets about this many batches, so that all workers have some. */
+/** Even with few runs, a scenario gets about this many batches, so that all workers have some. */
 const MIN_BATCHES = 16;
 /** A scenario is dropped after this many consecutive batches are abandoned. */
 const MAX_LOST = 3;
@@ -86,7 +86,7 @@ export class Planner {
   }
 
   private round(): Action[] {
-    const { roundBatches, seed, shard, strategy = defaultPortfolio.name } = this.manifest;
+    const { roundBatches, seed, shard, strategy = DEFAULT_STRATEGY } = this.manifest;
     const stem = shard === null ? seed : `${seed}-${shard.index}of${shard.count}`;
     const plans = this.plans.filter((plan) => !isRetired(plan));
     const actions: Action[] = [];

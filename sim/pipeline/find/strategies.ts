@@ -10,6 +10,8 @@ import {
 } from '../../search/index.ts';
 import { UsageError } from '../../support/io/index.ts';
 
+export const DEFAULT_STRATEGY = defaultPortfolio.name;
+
 /** Not a random strategy: `schism search` handles it separately. */
 export const EXHAUSTIVE = 'exhaustive';
 

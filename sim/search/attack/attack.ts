@@ -1,6 +1,6 @@
 /**
- * The plans of an attack. Each lets two quorums decide one after the other, so that safety rests on what they
- * share: an attacker, or a node that has restarted or gets old messages.
+ * The plans of an attack. Each lets two quorums decide one after the other, so that safety rests
+ * on what they share: an attacker, or a node that has restarted or gets old messages.
  */
 import { shuffled } from '../../faults/index.ts';
 import type { SearchContext } from '../search-strategy.ts';

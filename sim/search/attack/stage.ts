@@ -83,7 +83,7 @@ export class Stage {
     }
   }
 
-  /** Fires the timer that starts an epoch. A class has no cheap copy, so all its timers are tried. */
+  /** Fires the timer that starts an epoch. A class has no cheap copy, so each timer is tried. */
   private timeOut(node: number): void {
     const { driver } = this;
     const timers = driver.timersOf(node);

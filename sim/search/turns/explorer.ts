@@ -1,4 +1,4 @@
-/** One run of `turns`. It makes attempts: a few turns each, from the initial world or from a kept one. */
+/** One run of `turns`: attempts of a few turns each, from the initial world or a kept one. */
 import type { Attempts } from '../learning.ts';
 import type { Rng } from '../rng.ts';
 import type { Played, SearchContext, Watch } from '../search-strategy.ts';
