@@ -64,15 +64,15 @@ slow('the scenario of a deep mutant checks the invariant that its script violate
 });
 
 slow.each([
-  ['directory-leader-skipped', '1', 'portfolio'],
-  ['txn-reads-take-no-locks', '1', 'portfolio'],
+  ['directory-leader-skipped', '1'],
+  ['txn-reads-take-no-locks', '1'],
   // About one run in a thousand finds it.
-  ['ring-gossips-to-dead-owner', '3', 'stalls'],
-])('a search finds %s in its scenario (seed %s, %s)', async (id, seed, strategy) => {
+  ['ring-gossips-to-dead-owner', '11'],
+])('a search finds %s in its scenario (seed %s)', async (id, seed) => {
   const mutant = mutants().find((one) => one.id === id) as MutantEntry;
   const input = JSON.stringify(mutantScenario(mutant, entryOf(mutant)));
-  const search = ['--seed', seed, '--strategy', strategy, '--runs', '300'];
-  const flags = [...search, '-j1', '--out', `${folder}/`];
+
+  const flags = ['--seed', seed, '--runs', '300', '-j1', '--out', `${folder}/`];
   const { code, out, err } = await cli(['search', '-', ...flags], { input });
   expect(code, out + err).toBe(0);
 });
