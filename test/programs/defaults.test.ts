@@ -85,6 +85,14 @@ slow.each<[string, string, Service]>([
     onClose: "process.on('uncaughtException', () => process.exit(1)); null.close();",
     restart: '1s',
   }],
+  ['exits with 0 in the handler of a defect', 'failed programs/no-unhandled-exception', {
+    onClose: "process.on('uncaughtException', () => process.exit()); null.close();",
+    restart: '1s',
+  }],
+  ['exits with 0 in the handler of another error', 'passed', {
+    onClose: "process.on('uncaughtException', () => process.exit()); throw new Error('no db');",
+    restart: '1s',
+  }],
   ['exits in the handler of a rejection with a defect, and is restarted', EXIT, {
     onClose: `process.on('unhandledRejection', () => process.exit(1));
       (async () => null.close())();`,

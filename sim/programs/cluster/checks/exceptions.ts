@@ -1,4 +1,4 @@
-/** Notices an exception that ends a thread, a task or a callback, and leaves its process alive. */
+/** Notices an exception that ends a thread, a task or a callback, but does not fail its process. */
 import { runFact, showsDefect } from '../../../engine/index.ts';
 import type { Finding, Invariant, Monitor, RunFact, Warning } from '../../../engine/index.ts';
 import type { WarningSource, WorldView } from '../../../engine/index.ts';
@@ -37,10 +37,10 @@ class Exceptions implements Monitor, WarningSource {
 
   afterEvent({ nodes, nodeIds, eventIndex }: WorldView, node: number): Finding | null {
     const state = nodes[node]?.state as ProgramState | null | undefined;
-    // Other checks report an exit.
     if (!state || state.ended !== null) {
       this.printed[node] = undefined;
-      return null;
+      const hidden = state && defectBehindSuccess(state);
+      return hidden ? findingOf(hidden, String(nodeIds[node]), eventIndex) : null;
     }
     const swallowed = swallowedBy(state);
     if (state.said.length === 0 && swallowed === undefined) return null;
@@ -98,6 +98,14 @@ class Exceptions implements Monitor, WarningSource {
     this.printed[node] = { said, open: isOpen ? last : [] };
     return found.filter((one) => one !== null);
   }
+}
+
+/** Other checks report an exit with an error, but a handler may also call `process.exit(0)`. */
+function defectBehindSuccess(state: ProgramState): PrintedException | null {
+  const swallowed = swallowedBy(state);
+  if (state.ended?.code !== 0 || swallowed === undefined || !isApplication(state.life)) return null;
+  const exception = exceptionOfStack(swallowed);
+  return showsDefect(exception.error) ? exception : null;
 }
 
 function printable(text: string): string {
