@@ -3,7 +3,10 @@
 const DEFECT = new RegExp(
   [
     // JavaScript, Python and Ruby. The errors of `fetch` only report a fault.
-    /\b(?:Assertion|Range|Reference|Type)Error\b(?!: (?:fetch failed|terminated))/,
+    /\bTypeError(?: \[\w+\])?: (?!fetch failed|terminated)/,
+    // Without its message, a `TypeError` that another error quotes may be one of `fetch`.
+    /\bTypeError\b(?!: )(?<!Error: .*)/,
+    /\b(?:Assertion|Range|Reference)Error\b/,
     /\b(?:Attribute|Index|Key|Name|NoMethod|Recursion|UnboundLocal|ZeroDivision)Error\b/,
     /\b(?:dictionary|Set) changed size during iteration/,
     // Java.

@@ -154,3 +154,14 @@ test('an error of the network is no defect', () => {
   const errors = ['TypeError: fetch failed', 'BrokenPipeError', 'java.io.EOFException'];
   expect(showsDefect(...errors)).toBe(false);
 });
+
+test.each([
+  ['Error: giving up (TypeError)', false],
+  ['Error: giving up: TypeError fetch failed', false],
+  ['Error: giving up: TypeError: fetch failed', false],
+  ['Error: giving up: TypeError: a is not a function', true],
+  ['TypeError [ERR_INVALID_URL]: Invalid URL', true],
+  ["nil can't be coerced into Integer (TypeError)", true],
+])('"%s" shows a defect: %s', (text, expected) => {
+  expect(showsDefect(text)).toBe(expected);
+});
