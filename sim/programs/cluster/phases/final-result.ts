@@ -22,8 +22,10 @@ export function judgeResult(result: unknown, answers: ReadonlySet<unknown>): Jud
   }
   const isList = Array.isArray(result);
   const isData = (one: unknown): boolean =>
-    isRecord(one) || (isList && (typeof one === 'string' || typeof one === 'number'));
-  if (own.flat().some(isData)) {
+    isRecord(one) ||
+    mayHoldProblems(one) ||
+    (isList && (isProblem(one) || typeof one === 'number'));
+  if (own.flat(Infinity).some(isData)) {
     return { finding: null, ignored: runFact('result-ignored', isList ? 'a list' : 'an object') };
   }
   return { finding: null, ...(items.some(isData) && { ignored: 'answer-ignored' }) };
@@ -36,6 +38,10 @@ const isKeyed = (one: unknown): boolean => isKeyedMessage(one) && Object.keys(on
 
 const isProblem = (one: unknown): boolean =>
   one === false || typeof one === 'string' || types.isNativeError(one);
+
+/** A list has promises if its `map` lacks a `Promise.all`. */
+const mayHoldProblems = (one: unknown): boolean =>
+  types.isPromise(one) || ((types.isSet(one) || types.isMap(one)) && one.size > 0);
 
 function findingsIn(one: unknown): Finding[] {
   const said = types.isNativeError(one) ? one.message : one;
