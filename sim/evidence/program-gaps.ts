@@ -20,10 +20,24 @@ export function earlyExits(scenario: Scenario, tally: Readonly<Tally>): Reason[]
   return [reason('exited-before-faults', { programs, ...asked })];
 }
 
-/** Reads that succeed must not hide that every write fails. A refusal (4xx) may be intended. */
-export function failedWrites(tally: Readonly<Tally>): Reason[] {
+/** An id without a digit looks like a kind of its own, but seldom comes again in another run. */
+const LEAST_RUNS = 3;
+
+/** The kinds of writes that never succeeded. Beside one that did, only a 5xx counts. */
+function unservedWrites(tally: Readonly<Tally>): { request: string; status: number }[] {
+  const succeeded = new Set(namesIn(tally, 'write-request-succeeded'));
   const failed = recordsIn(tally, 'write-request-failed');
-  if (failed.length === 0 || tally['write-request-succeeded'] !== undefined) return [];
+  if (succeeded.size === 0) return failed;
+  const least = Math.min(LEAST_RUNS, tally.runs ?? 0);
+  return failed.filter(
+    ({ request, status, count }) => status >= 500 && count >= least && !succeeded.has(request),
+  );
+}
+
+/** Neither reads nor a login may hide that a write always fails. A 4xx may be intended. */
+export function failedWrites(tally: Readonly<Tally>): Reason[] {
+  const failed = unservedWrites(tally);
+  if (failed.length === 0) return [];
   const statuses = namesIn(tally, 'status').map(Number);
   // `no-request-succeeded` says more.
   if (statuses.length > 0 && !statuses.some((status) => status < 400)) return [];
@@ -31,7 +45,7 @@ export function failedWrites(tally: Readonly<Tally>): Reason[] {
     .slice(0, MOST_SHOWN)
     .map(({ request, status }) => `${printable(request)} (${status})`);
   const message =
-    `no request that writes succeeded: ${operations.join(', ')}; correct the request or the ` +
+    `these writes never succeeded: ${operations.join(', ')}; correct the request or the ` +
     'service, or skip service/recovery if that answer is intended';
   const asked = askedFor(failed.some(({ status }) => status >= 500) ? ['client'] : []);
   return [described('no-write-succeeded', message, { operations, ...asked })];

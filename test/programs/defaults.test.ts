@@ -52,6 +52,9 @@ const EXIT = 'failed programs/no-uncaught-error';
 const STOP = { faults: [{ at: '2s', stop: 'app', for: '11s' }], duration: '15s' };
 const SLOW = 'setTimeout(() => response.end(), 3000);';
 const everyOther = (wait: string) => `if (count++ % 2 === 0) response.end(); else { ${wait} }`;
+const LOGIN = "await (await fetch('http://app/v1/login', { method: 'POST' })).text();";
+const afterLogin = (status: string) =>
+  `response.writeHead(response.req.url === '/v1/login' ? 200 : ${status}).end();`;
 const writesGet = (status: number) =>
   `response.writeHead(method === 'GET' ? 200 : ${status}).end();`;
 
@@ -72,6 +75,10 @@ slow.each<[string, string, Service]>([
   ['gets no HTTP request', 'passed', { call: '' }],
   ['fails every write', 'inconclusive no-write-succeeded',
     { answer: writesGet(500), call: GET + POST }],
+  ['fails every write but the login', 'inconclusive no-write-succeeded',
+    { answer: afterLogin('500'), call: LOGIN + POST }],
+  ['fails only its first write', 'passed',
+    { answer: afterLogin('count++ ? 200 : 500'), call: LOGIN + POST }],
   ['refuses every write', 'passed', { answer: writesGet(403), call: GET + POST }],
   ['answers 501 to some reads', 'passed',
     { answer: 'response.writeHead(count++ % 2 ? 501 : 200).end();' }],

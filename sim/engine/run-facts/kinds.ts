@@ -130,9 +130,7 @@ export type PlainKind =
   /** The replicas differ in order, and the test does not say whether they may. */
   | 'orders-differ'
   /** `finally` returned what a service had answered, and that was not empty. */
-  | 'answer-ignored'
-  /** A program has accepted an HTTP request that writes. */
-  | 'write-request-succeeded';
+  | 'answer-ignored';
 
 /** Journals up to 0.13.0 have these facts about an invariant in place of `check-outcome`. */
 export type FormerCheckKind =
@@ -174,6 +172,8 @@ export interface NamedFacts extends Record<FormerCheckKind, string> {
   unnoted: string;
   /** `finally` passed with such a result, which may be meant as a failure. */
   'result-ignored': string;
+  /** A program has accepted this kind of HTTP request, which writes. */
+  'write-request-succeeded': string;
   /** The client of this request stopped waiting for it, although no fault was near. */
   abandoned: string;
   /** This operation was open when its process had nothing left to run. */

@@ -193,12 +193,14 @@ async function work(
     const raced = report.findings
       .map(({ invariant }) => invariant)
       .filter((id) => id === 'service/no-duplicate');
+    // An unexpected request may get any answer, even a 500 each time.
+    const skipped = [...raced, ...(flow === undefined ? [] : ['service/recovery'])];
     const changed = {
       faults,
       // Only the failures of dependencies gain from long outages.
       ...(faults.crash === undefined && { duration: `${10 + restartS}s` }),
       runs,
-      ...(raced.length > 0 && { skip: [...skip, ...raced] }),
+      ...(skipped.length > 0 && { skip: [...new Set([...skip, ...skipped])] }),
       ...(options.regressions !== undefined && {
         regressions: folderOf(stage, options.regressions, file),
       }),

@@ -1,11 +1,11 @@
 /** The check that a request that has succeeded does so again within the recovery time. */
-import { runFact, withoutValues, type ServiceLack } from '../../../../engine/index.ts';
+import { runFact, type ServiceLack } from '../../../../engine/index.ts';
 import type { Finding, NodeView, RunFact, World } from '../../../../engine/index.ts';
-import { maskSecrets } from '../../../../support/io/index.ts';
 import { isCalm } from '../hangs.ts';
 import { lateUs, recoveryUs, SLOW_US } from '../progress.ts';
 import { seconds, ServiceMonitor, stateOf, type Seen } from './monitor.ts';
-import { isConnected, isFailure, kindOf, mayBeIntended, writes, type Route } from './routes.ts';
+import { isConnected, isFailure, kindOf, mayBeIntended, type Route } from './routes.ts';
+import { NO_WRITES, withRequest, writeFacts } from './writes.ts';
 
 /** A rare request may fail once or twice at random. */
 const LEAST_FAILURES = 3;
@@ -30,8 +30,7 @@ export class Recovery extends ServiceMonitor {
   private askedAt = -1;
   /** Since when the node of the last success has not listened: it only serves old connections. */
   private drainsSince: number | null = null;
-  /** The first success of a request that writes, or else the first failure before any fault. */
-  private ofWrites: RunFact | null = null;
+  private writes = NO_WRITES;
 
   protected lack(world: World): ServiceLack | null {
     if (!this.hasRequests) return 'request';
@@ -55,18 +54,9 @@ export class Recovery extends ServiceMonitor {
     for (const request of [...requests.filter(({ outcome }) => outcome !== 'open'), ...left]) {
       this.askedAt = Math.max(this.askedAt, request.at);
       for (const isKind of [false, true]) this.note(index, request, isKind);
-      if (writes(request)) this.noteWrite(request, lastFault === null);
+      this.writes = withRequest(this.writes, request, lastFault === null);
     }
     return null;
-  }
-
-  private noteWrite({ text, outcome: status }: Seen, isBeforeFaults: boolean): void {
-    if (typeof status !== 'number') return;
-    if (status < 400) this.ofWrites = 'write-request-succeeded';
-    else if (isBeforeFaults && this.ofWrites === null) {
-      const request = withoutValues(maskSecrets(text.replace(/\?.*/, '')));
-      this.ofWrites = runFact('write-request-failed', { request, status });
-    }
   }
 
   /** Updates the route of this very request, or of its kind. */
@@ -175,7 +165,7 @@ export class Recovery extends ServiceMonitor {
     const dead = world.lastFault === null ? this.dead(world) : [];
     const route = dead.find(({ kind, isKind }) => isKind && !this.unreliable.has(kind));
     if (route) return [runFact('stopped-without-faults', failureText(route))];
-    return [...super.tallied(world), ...(this.ofWrites === null ? [] : [this.ofWrites])];
+    return [...super.tallied(world), ...writeFacts(this.writes)];
   }
 
   /** Overtime stops as soon as the service has recovered. */

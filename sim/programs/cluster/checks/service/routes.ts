@@ -16,9 +16,13 @@ export interface Route {
   readonly needs: readonly string[];
 }
 
+/** The method and the path of a request, with `#` for each id. */
+export const withoutIds = (text: string): string =>
+  text.replace(/\?.*/, '').replaceAll(/[^/]*\d[^/]*/g, '#');
+
 /** Requests that differ only in their ids are of the same kind. */
 export const kindOf = (node: number, { text }: Pick<Seen, 'text'>): string =>
-  `any ${node} ${text.replace(/\?.*/, '').replaceAll(/[^/]*\d[^/]*/g, '')}`;
+  `any ${node} ${withoutIds(text)}`;
 
 export const writes = ({ text }: Pick<Seen, 'text'>): boolean =>
   !/^(?:GET|HEAD|OPTIONS) /.test(text);
