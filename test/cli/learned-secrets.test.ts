@@ -83,6 +83,10 @@ test.each([
   ['db: postgres://app:%@db', 's3cr3t', '***'],
   ['{ "key": "%" }', 'customer_number', 'customer_number'],
   ['{ "primaryKey": "%" }', 'user_id', 'user_id'],
+  ['{ "primaryKey": "%" }', 'customer_id', 'customer_id'],
+  ['{ "partitionKey": "%" }', 'tenant_and_day', 'tenant_and_day'],
+  ['{ "primaryKey": "%" }', 'C2y6yDjf5R0ob0N8A7Cgv30V', '***'],
+  ['{ "hashSalt": "%" }', 'plain-words-as-salt', '***'],
   ['use_password: %', 'False', 'False'],
   ['{ "passwordResetMs": % }', '86400000', '86400000'],
 ])('in the settings %s, %s is shown as %s', (content, value, shown) => {

@@ -11,6 +11,8 @@ test.each([
   '{"user":"administrator","apiKey":"***"}',
   "auth:\n  secret: '***'",
   'requirepass ***',
+  'options: salt=***',
+  "CREATE USER app IDENTIFIED BY '***';",
   'AUTH ***\r\n',
   'setup --password *** --verbose',
   "CREATE USER app PASSWORD '***';",

@@ -54,6 +54,12 @@ export function isSecretName(name: string): boolean {
   return SECRET_NAME.test(name.replaceAll(/(?<=[a-z])(?=[A-Z])|\W/g, '_').toLowerCase());
 }
 
+/** Like `isSecretName`, for queries and settings, where some keys name an item or a column. */
+export function isSecretField(name: string, value: string): boolean {
+  const mayNameItem = /^-*key$|(?:primary|foreign|unique)[_.-]?keys?$/i.test(name);
+  return isSecretName(name) && (!mayNameItem || RANDOM.test(value));
+}
+
 /** What `secretsAmong` has seen, so that a stored file can refer to a variable. */
 export const secretVariables = {
   /** The latest value of each variable. */
@@ -118,8 +124,7 @@ export function passwordsIn(text: string): string[] {
     .filter(({ 1: password, index }) => !text.endsWith(`://${password}:`, index))
     .map(([, password = '']) => password);
   for (const [, name = '', value = ''] of text.matchAll(IN_FIELD)) {
-    // A field `key` mostly names an item.
-    if (name === 'key' ? RANDOM.test(value) : isSecretName(name)) written.push(value);
+    if (isSecretField(name, value)) written.push(value);
   }
   const decoded = written.map((one) => new URLSearchParams(`p=${one}`).get('p') ?? one);
   return [...written, ...decoded].filter((one) => one.length >= 4 && !ORDINARY.includes(one));
