@@ -14,6 +14,7 @@ import { drawnRunSeeds, drawRunSeed } from '../../sim/pipeline/find/run-seeds.ts
 import { Drafted } from '../../sim/frontends/property/drafted.ts';
 import { called } from '../pipeline/table/results.ts';
 import { slow } from '../helpers/slow.ts';
+import { thin } from './thin.ts';
 
 const raft = subject({ protocol: 'raft', cluster_config: { nodes: 3 } });
 /** No run has the time for an election, not even an extra one. */
@@ -52,8 +53,10 @@ test('it is judged without the plugin, and without `strict`', () => {
   expect(() => fc.assert(holding(idle()), { seed: 1, numRuns: 3 })).toThrow(/^inconclusive/);
 });
 
-/** That the predicate runs no scenario is only thin evidence. */
-const thin = () => fc.property(scenarios({ base: { protocol: 'raft' } }), () => true);
+test('a predicate that runs no scenario has tested nothing', () => {
+  const property = fc.property(scenarios({ base: { protocol: 'raft' } }), () => true);
+  expect(() => fc.assert(property, { seed: 1, numRuns: 2 })).toThrow(/^inconclusive/);
+});
 
 test.each([
   { plugins: [plugin(), strict] },

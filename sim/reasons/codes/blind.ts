@@ -4,7 +4,7 @@ import type { Row } from '../row.ts';
 export const blindRows = {
   'values-not-run': {
     message: ['the predicate ran none of the generated scenarios; call holds() of each'],
-    grade: 'thin',
+    grade: 'untested',
   },
   'node-never-replied': {
     message: [

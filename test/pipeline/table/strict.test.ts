@@ -1,10 +1,11 @@
 /** Further rows: `strict` at every entry point. The number of a release is read as `true`. */
 import * as fc from 'fast-check';
-import { plugin, reportingTo, scenarios } from 'schism/property';
+import { plugin, reportingTo } from 'schism/property';
 import { expect, test } from 'vitest';
 import { withoutStrictValue } from '../../../sim/cli/strict-flag.ts';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
 import { slow } from '../../helpers/slow.ts';
+import { thin } from '../../property/thin.ts';
 import { writing } from './corrected-programs.ts';
 import { subjectsIn } from './corrected-subjects.ts';
 import { columns, resultOf } from './entry-points.ts';
@@ -33,11 +34,7 @@ slow.each([
 ])(
   'the plugin and the reporter with %s, and an arbitrary with %s: %s',
   async (strict, own, outcome) => {
-    // That the predicate runs no scenario is only thin evidence.
-    const property = fc.property(
-      scenarios({ base: { protocol: 'raft' }, strict: own }),
-      () => true,
-    );
+    const property = thin(own);
     const given = strict === undefined ? {} : { strict };
     const judges = [{ plugins: [plugin(given)] }, { reporter: reportingTo(root, given) }];
     for (const judge of judges) {
