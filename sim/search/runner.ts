@@ -1,5 +1,6 @@
 /** Makes a run from its strategy and its seed, for a search, a property and a campaign alike. */
 import type { World } from '../engine/index.ts';
+import { adversary } from './adversary/index.ts';
 import { withMemberChecks } from './class-runs.ts';
 import { hasSeries, phases } from './phases/index.ts';
 import { withReadProbe } from './read-probe/index.ts';
@@ -14,6 +15,12 @@ import { turns } from './turns/index.ts';
 
 /** The strategies whose runs the read probe follows. */
 const PROBED = [phases, stalls, takeover, randomWalk];
+
+/**
+ * These have many leaders in a row, after which a correct node may back off for longer than a check
+ * allows. On a class, `adversary` makes the runs of `turns`.
+ */
+const UNCHECKED = [reigns, turns, adversary];
 
 /** One run of a class in this many gets the commands of a check, which cost most of a run. */
 const CHECKED_ONE_IN = 3;
@@ -87,12 +94,11 @@ function failedInSchedule(error: unknown): Played {
 function prepare(strategy: SearchStrategy, context: SearchContext): Runs {
   const { checksMembers, probesReads } = context.scope;
   const own = strategy.begin(context);
-  // A correct node may need longer than a check allows: to catch up with a series, or because
-  // many leaders in a row have made it back off.
-  const isChecked = checksMembers === true && strategy !== reigns && strategy !== turns;
+  const isChecked = checksMembers === true && !UNCHECKED.includes(strategy);
   const runs = isChecked
     ? withMemberChecks(own, context, {
         oneIn: strategy === stalls ? 1 : CHECKED_ONE_IN,
+        // A correct node may need longer than a check allows to catch up with a series.
         isExempt: (runSeed) => strategy === phases && hasSeries(context, runSeed),
       })
     : own;

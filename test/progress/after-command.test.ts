@@ -1,4 +1,4 @@
-/** Some checks of progress begin right after an administrative command, and crash nobody. */
+/** Some checks of progress begin right after an administrative command, and crash no node. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -12,7 +12,7 @@ import { stalls } from '../../sim/search/strategies/stalls.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
 
-test('the check after a command keeps all nodes, even where losses are bounded (seeds 0 to 59)', () => {
+test('the check after a command keeps all nodes, even with bounded losses (seeds 0 to 59)', () => {
   const raft = subject({ protocol: 'raft', cluster_config: { nodes: 3 }, bounds: { losses: 1 } });
   const search = searchFor({ subject: raft, seed: '1' });
   const requests = [{ type: 'put', key: 'setting', value: 1 }];

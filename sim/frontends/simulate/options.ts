@@ -115,8 +115,8 @@ export interface SimulateOptions<Name extends string = string> {
   readonly programs: Readonly<Record<Name, StandIn | ProgramOptions>>;
   /**
    * The only faults that are injected: kinds, `['kill', 'pause']`, or kinds with the programs that
-   * they may hit, `{ kill: ['worker'], pause: true }`. Default: crash, kill, partition, break, delay,
-   * pause and clock; with UDP also loss, duplicate and reorder.
+   * they may hit, `{ kill: ['worker'], pause: true }`. Default: crash, kill, partition, break,
+   * delay, pause and clock; with UDP also loss, duplicate and reorder.
    */
   readonly faults?: Faults<NoInfer<Name> | 'replica'>;
   /**

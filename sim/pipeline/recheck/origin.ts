@@ -44,7 +44,7 @@ const SKIP = 'skip';
 export function originOf({ origin, found, testRuns }: TracedFailure, test: Subject): Origin | null {
   if (origin !== undefined) return origin && { ...origin, testRuns: testRuns ?? origin.testRuns };
   if (!found) return null;
-  // The search for a further failure skips to the next block, so its run's number is no count.
+  // The search for a further failure skips to the next batch, so its run's number is no count.
   return {
     test,
     runs: found.runsMade ?? found.run + 1,

@@ -195,8 +195,8 @@ export const scenarioSchema = z
       .optional()
       .describe(
         'A search also tries a power cut of all nodes, and ten minutes without a network. ' +
-          'Default: true for a built-in protocol, and for a class unless the test states faults ' +
-          'or bounds.',
+          'Default: true for a protocol that `tolerates` them, and for a class unless the test ' +
+          'states faults or bounds.',
       ),
     slow_nodes: z
       .boolean()

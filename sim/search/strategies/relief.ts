@@ -3,8 +3,8 @@
  * dies by degrees: some types of its messages are lost on some links. The check that follows leaves
  * it dead, so the node that was away must replace it. Events happen in the order of their times.
  *
- * Some runs end right after an administrative command is committed, and their check crashes nobody.
- * A later election or crash would repair a cluster that such a command has left dead.
+ * Some runs end right after an administrative command is committed, and their check crashes no
+ * node. A later election or crash would repair a cluster that such a command has left dead.
  */
 import { EventKind, leftOf, streamOf, takeSteps } from '../../engine/index.ts';
 import { timed, type AnyMessage, type PendingEvent } from '../../engine/index.ts';
