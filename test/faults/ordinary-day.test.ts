@@ -172,7 +172,12 @@ describe('mild runs', () => {
   });
 
   slow('take no fault from a search of two runs', async () => {
-    const run = file('idle.mjs', 'setInterval(() => {}, 500);');
+    const run = file(
+      'polling.mjs',
+      `import { createServer } from 'node:http';
+      createServer((_, response) => response.end()).listen(80);
+      setInterval(() => fetch('http://app-1').catch(() => {}), 100);`,
+    );
     const programs = { app: { run, count: 2 } };
     const faults = ['kill', 'delay'] as const;
     const result = await simulate({ programs, faults, seed: 1, runs: 2, out: folder });

@@ -54,8 +54,8 @@ const READING_ALL = `export const protocol = {
   };
   const create = (judged = false) => ({
     judged,
-    afterEvent({ nodes, faultsPending }) {
-      const isQuiet = faultsPending === 0 && nodes.some(({ state }) => state?.beats > 0);
+    afterEvent({ nodes, faultsPending, now, lastFaultAt }) {
+      const isQuiet = faultsPending === 0 && now > lastFaultAt;
       if (isQuiet) this.judged = nodes.every(({ state }) => state.beats > 0);
       return null;
     },
