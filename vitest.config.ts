@@ -27,13 +27,9 @@ const sources = new RegExp(`^${root.replaceAll(/\W/g, '\\$&')}(?:sim|protocols|i
 
 /**
  * V8 compiles the same code anew for each protocol that passes through it, which is a quarter of
- * all processor time. So it compiles later and inlines less; after Node 20 the first flag is gone.
+ * all processor time. So it inlines less.
  */
-const v8 = [
-  ...(process.version.startsWith('v20.') ? ['--interrupt-budget=300000'] : []),
-  '--max-inlined-bytecode-size-cumulative=300',
-  '--max-semi-space-size=64',
-];
+const v8 = ['--max-inlined-bytecode-size-cumulative=300', '--max-semi-space-size=64'];
 
 const common = {
   pool: 'forks',

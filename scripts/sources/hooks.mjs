@@ -12,14 +12,14 @@ function isSource(url = '') {
   );
 }
 
-/** @type {import('node:module').ResolveHook} */
+/** @type {import('node:module').ResolveHookSync} */
 export function resolve(specifier, context, next) {
   if (!specifier.startsWith('.') || !isSource(context.parentURL)) return next(specifier, context);
   const url = new URL(specifier, context.parentURL).href;
   return isSource(url) ? { url, format: 'module', shortCircuit: true } : next(specifier, context);
 }
 
-/** @type {import('node:module').LoadHook} */
+/** @type {import('node:module').LoadHookSync} */
 export function load(url, context, next) {
   if (!isSource(url)) return next(url, context);
   const source = compiled(fileURLToPath(url));

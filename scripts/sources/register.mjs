@@ -1,6 +1,7 @@
 // `node --import` this to run the checkout: its sources through hooks.mjs, all else through tsx.
 
-import { addHooks } from './add-hooks.mjs';
+import { registerHooks } from 'node:module';
 
 await import(import.meta.resolve('tsx'));
-await addHooks(new URL('./hooks.mjs', import.meta.url));
+const { load, resolve } = await import('./hooks.mjs');
+registerHooks({ load, resolve });

@@ -31,9 +31,8 @@ export function clone<T>(value: T): T {
 }
 
 /**
- * `{ ...base, ...more }` for hot paths. In Node 20 a spread object gets a unique shape once it
- * gains a field or is frozen. That takes ten times as long and slows all code that reads it. A copy
- * of a copy gets a new shape too, so forks use this.
+ * `{ ...base, ...more }` for hot paths. V8 may give a spread object a shape of its own once it
+ * gains a field or is frozen, which slows all code that reads it.
  */
 export function merged<Base extends object, const More extends object>(
   base: Base,

@@ -276,7 +276,7 @@ export const footerSchema = z.object({
   violation: violationSchema.nullable(),
   /** For Linux executables: the processor's model, and the SHA-256 of each host file they read. */
   host: z.record(z.string(), z.string()).optional(),
-  /** For programs: the build of Node that ran them, such as `v20.19.0 linux-x64`. */
+  /** For programs: the build of Node that ran them, such as `v26.15.1 linux-x64`. */
   nodeBuild: z.string().optional(),
   /** In a trace without states: the hash of each node after the last event. */
   stateHashes: z.array(hash32).optional(),

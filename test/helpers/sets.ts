@@ -12,9 +12,9 @@ export type Tier = 'quick' | 'slow' | 'outside';
 
 /**
  * The parts of the sets, which do not overlap. `vitest run --mode PART` runs one.
- * `npm test` is the first, `.ci/run` adds the next three, and `--all` adds the last.
+ * `npm test` is the first, `.ci/run` adds the next two, and `--all` adds the last.
  */
-export const PARTS = ['core', 'other-quick', 'oldest-node', 'newest-node', 'release'] as const;
+export const PARTS = ['core', 'other-quick', 'long', 'release'] as const;
 export type Part = (typeof PARTS)[number];
 
 /** `npm test` has the quick tests of these. Each entry is a folder or a file below `test/`. */
@@ -98,22 +98,6 @@ export const RELEASE: readonly string[] = [
   'viewer/show-me.outside.ts',
 ];
 
-/** `.ci/run` keeps the slow and outside tests of these on Node 20. Entries are below `test/`. */
-export const OLDEST_NODE: readonly string[] = [
-  // They compare with the real Node, and programs see the API of Node 20.
-  'outside/real-node/',
-  'programs/alike.test.ts',
-  'programs/node/',
-  'programs/platform/',
-  // In the newest Node, no thread can receive SIGTERM.
-  'history/signals.test.ts',
-  // They start other builds of Node themselves, and compare them with the oldest.
-  'outside/install/fast-check.outside.ts',
-  'outside/install/readme.outside.ts',
-  'outside/platforms/',
-  'package/',
-];
-
 /** `schism init` copies this long test into projects, so it cannot import `slow`. */
 const LONG_EXAMPLE = 'test/examples/lock.test.ts';
 
@@ -131,8 +115,7 @@ export function partOf(path: string, tier: Tier): Part {
   const isIn = (folder: string, entries: readonly string[]): boolean =>
     entries.some((entry) => path.startsWith(folder + entry));
   if (tier === 'quick') return isIn('test/', CORE) ? 'core' : 'other-quick';
-  if (isIn('test/outside/', RELEASE)) return 'release';
-  return isIn('test/', OLDEST_NODE) ? 'oldest-node' : 'newest-node';
+  return isIn('test/outside/', RELEASE) ? 'release' : 'long';
 }
 
 /** Vitest's default mode, and those in which other tools read its configuration. */

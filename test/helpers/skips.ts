@@ -6,7 +6,6 @@ const skips: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
     'outside/install/package.outside.ts': /^attw finds/,
     'outside/languages/nodes.outside.ts': /without retries it loses a message/,
     'outside/liferaft.outside.ts': /two leaders within 1,000 runs/,
-    'outside/packages/packages.outside.ts': /a second version of Node/,
     'outside/packages/sync-engines.outside.ts': /^sync engines/,
     'outside/real-node/real-node.outside.ts': /better-sqlite3 loses a commit/,
     'outside/servers/adapters.outside.ts': /timeline of Patroni/,

@@ -1,4 +1,4 @@
-/** A check that does not end still lets a signal end the command. */
+/** A check that does not end still lets Ctrl-C end the command. */
 import { spawnSync } from 'node:child_process';
 import { expect } from 'vitest';
 import { needsLinux } from '../helpers/needs.ts';
@@ -7,7 +7,7 @@ import { slow } from '../helpers/slow.ts';
 const urlOf = (path: string): string => JSON.stringify(new URL(`../../${path}`, import.meta.url));
 
 /** It checks for ever, and repeats the signal, because it cannot know when the watch has begun. */
-const endless = (signal: string): string => `
+const ENDLESS = `
   import { check, counter } from ${urlOf('invariants/history/index.ts')};
   import { processIo } from ${urlOf('sim/cli/terminal/process-io.ts')};
   const call = { client: 'c', outcome: 'ok', invokedAt: 0, completedAt: 1 };
@@ -15,30 +15,13 @@ const endless = (signal: string): string => `
   processIo().onInterrupt(() => {});
   for (let checks = 0; ; checks++) {
     check(history, counter(), { consistency: 'sequential' });
-    if (checks % 5000 === 0) process.kill(process.pid, '${signal}');
+    if (checks % 5000 === 0) process.kill(process.pid, 'SIGINT');
   }`;
-
-function run(source: string) {
-  const flags = ['--import', 'tsx', '--input-type=module', '--eval', source];
-  return spawnSync(process.execPath, flags, {
-    encoding: 'utf8',
-    timeout: 50_000,
-    killSignal: 'SIGKILL',
-  });
-}
-
-function expectExit(signal: string, status: number): void {
-  const stderr = expect.stringContaining('interrupted: the check of a history has not ended');
-  expect(run(endless(signal))).toMatchObject({ status, stderr });
-}
 
 slow('Ctrl-C ends a long check', { timeout: 60_000 }, () => {
   needsLinux();
-  expectExit('SIGINT', 130);
-});
-
-slow('SIGTERM ends a long check', { timeout: 60_000 }, ({ skip }) => {
-  needsLinux();
-  if (run("process.binding('signal_wrap')").status !== 0) skip('no thread can receive SIGTERM');
-  expectExit('SIGTERM', 143);
+  const flags = ['--import', 'tsx', '--input-type=module', '--eval', ENDLESS];
+  const options = { encoding: 'utf8', timeout: 50_000, killSignal: 'SIGKILL' } as const;
+  const stderr = expect.stringContaining('interrupted: the check of a history has not ended');
+  expect(spawnSync(process.execPath, flags, options)).toMatchObject({ status: 130, stderr });
 });

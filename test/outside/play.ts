@@ -20,7 +20,6 @@ export async function play(
   scenario: object,
   cwd: string,
   seeds: readonly number[],
-  node: string = process.execPath,
 ): Promise<Told[]> {
   const out = mkdtempSync(join(tmpdir(), 'schism-played-'));
   const files = seeds.map((seed, i) => {
@@ -29,8 +28,11 @@ export async function play(
   });
   const args = [...HEAP, main, 'run', ...files, '--quiet', '--no-html', '--out', `${out}/`];
   const printed = await new Promise<string>((done) => {
-    execFile(node, args, { cwd, env: { ...process.env, GOGC } }, (_error, stdout, stderr) =>
-      done(stdout + stderr),
+    execFile(
+      process.execPath,
+      args,
+      { cwd, env: { ...process.env, GOGC } },
+      (_error, stdout, stderr) => done(stdout + stderr),
     );
   });
   try {

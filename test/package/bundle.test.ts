@@ -6,9 +6,7 @@ import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, expect } from 'vitest';
 import { currentBundle } from '../../scripts/bundle/current.mjs';
 import { exported } from '../../scripts/bundle/entries.mjs';
-import { secondNode } from '../../scripts/second-node.mjs';
 import { slow } from '../helpers/slow.ts';
-import { needs } from '../helpers/needs.ts';
 
 // Inside the checkout, where the bundle finds its dependencies.
 mkdirSync('.cache', { recursive: true });
@@ -116,16 +114,6 @@ slow('a damaged code cache is replaced', () => {
 
 slow('the bundle starts where nothing can be written', () => {
   for (const name of caches()) rmSync(join(folder, name));
-  const flag = process.version.startsWith('v20.') ? '--experimental-permission' : '--permission';
-  expect(run(LOAD, [flag, '--allow-fs-read=*', '--no-warnings'])).toBe('function');
+  expect(run(LOAD, ['--permission', '--allow-fs-read=*', '--no-warnings'])).toBe('function');
   expect(caches()).toEqual([]);
-});
-
-const other = secondNode();
-slow('another version of Node has its own code cache', () => {
-  needs('a second Node: npm run second-node', other !== null);
-  run(LOAD);
-  const before = caches().length;
-  expect(run(LOAD, [], other as string)).toBe('function');
-  expect(caches()).toHaveLength(before + 1);
 });

@@ -1,28 +1,14 @@
-/** The same scenario and seed give the same hash under another Node, and from the bundle. */
+/** The same scenario and seed give the same hash from the sources and from the bundle. */
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect } from 'vitest';
-import { secondNode } from '../../scripts/second-node.mjs';
 import { cli, main, temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
-import { needs } from '../helpers/needs.ts';
 
 const root = join(import.meta.dirname, '../..');
 const scenarios = ['scenarios/split-brain.yaml', 'scenarios/raft/lossy-reordering-network.yaml'];
 const asked = ['--seed', '20260117', '--no-trace', '--json'];
-const other = secondNode();
-
-/** Hashes that a command prints for the scenarios. */
-function hashes(program: string, args: readonly string[], cwd: string): string[] {
-  const all = [...args, 'run', ...scenarios, ...asked];
-  const text = execFileSync(program, all, {
-    cwd,
-    encoding: 'utf8',
-    stdio: ['ignore', 'pipe', 'pipe'],
-  });
-  return hashesIn(text);
-}
 
 function hashesIn(json: string): string[] {
   return (JSON.parse(json) as { hash: string }[]).map(({ hash }) => hash);
@@ -31,15 +17,10 @@ function hashesIn(json: string): string[] {
 /** From the separate sources, in this process. */
 const here = hashesIn((await cli(['run', ...scenarios, ...asked])).out);
 
-describe('the hash of a run', () => {
-  slow('is the same under another version of Node', () => {
-    needs('a second Node: npm run second-node', other !== null);
-    expect(hashes(other as string, main, root)).toEqual(here);
-  });
-
-  slow('is the same from the bundle of the command line', () => {
-    expect(hashes(process.execPath, main, root)).toEqual(here);
-  });
+slow('the hash of a run is the same from the bundle of the command line', () => {
+  const args = [...main, 'run', ...scenarios, ...asked];
+  const text = execFileSync(process.execPath, args, { cwd: root, stdio: 'pipe' });
+  expect(hashesIn(String(text))).toEqual(here);
 });
 
 describe('TypeScript that Node cannot strip', () => {
@@ -57,11 +38,7 @@ describe('TypeScript that Node cannot strip', () => {
   const modules = Object.keys(files).slice(2);
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
 
-  slow.each([
-    ['this Node', process.execPath],
-    ['another version of Node', other],
-  ])('loads on %s', (_, node) => {
-    needs('a second Node: npm run second-node', node !== null);
+  slow('loads', () => {
     const paths = modules.map((name) => {
       const scenario = { protocol: 'raft', cluster_config: { nodes: 1 }, always: `./${name}` };
       const expected = { ...scenario, duration: '1s', expect: { 'always/rule': 'violates' } };
@@ -69,7 +46,7 @@ describe('TypeScript that Node cannot strip', () => {
       return `${name}.yaml`;
     });
     const args = [...main, 'run', ...paths, ...asked];
-    const text = execFileSync(node as string, args, { cwd: folder, stdio: 'pipe' });
+    const text = execFileSync(process.execPath, args, { cwd: folder, stdio: 'pipe' });
     expect(hashesIn(String(text))).toHaveLength(modules.length);
   });
 });

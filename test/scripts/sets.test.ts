@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
-import { CORE, filesOf, OLDEST_NODE, partOf, PARTS, RELEASE } from '../helpers/sets.ts';
+import { CORE, filesOf, partOf, PARTS, RELEASE } from '../helpers/sets.ts';
 import type { Part, Tier } from '../helpers/sets.ts';
 
 const linesOf = (mode: string): string[] =>
@@ -29,12 +29,10 @@ test.each<[string, Tier, Part]>([
   ['test/history/new.test.ts', 'quick', 'core'],
   ['test/shrink/new.test.ts', 'quick', 'core'],
   ['test/models/new.test.ts', 'quick', 'core'],
-  ['test/models/new.test.ts', 'slow', 'newest-node'],
+  ['test/models/new.test.ts', 'slow', 'long'],
   ['test/new-subject/new.test.ts', 'quick', 'other-quick'],
   ['test/programs/node/new.test.ts', 'quick', 'other-quick'],
-  ['test/programs/node/new.test.ts', 'slow', 'oldest-node'],
-  ['test/outside/new.outside.ts', 'outside', 'newest-node'],
-  ['test/outside/real-node/new.outside.ts', 'outside', 'oldest-node'],
+  ['test/outside/new.outside.ts', 'outside', 'long'],
   ['test/outside/packages/new.outside.ts', 'outside', 'release'],
   ['test/outside/guide/new.outside.ts', 'outside', 'release'],
 ])('%s with %s tests is in %s', (path, tier, part) => {
@@ -50,12 +48,12 @@ test.each([
   ['the browser', 'test/outside/viewer/page.outside.ts'],
   ['the released types', 'test/outside/install/package.outside.ts'],
 ])('.ci/run has a test of %s', (_subject, path) => {
-  const ofCi = ['oldest-node', 'newest-node'].flatMap(linesOf);
+  const ofCi = linesOf('long');
   expect(ofCi.filter((line) => line.endsWith(` ${path}`))).toHaveLength(1);
 });
 
 test('every entry of the lists is a file, or a folder with its slash', () => {
-  const entries = [...CORE, ...OLDEST_NODE, ...RELEASE.map((entry) => `outside/${entry}`)];
+  const entries = [...CORE, ...RELEASE.map((entry) => `outside/${entry}`)];
   const isRight = (entry: string): boolean =>
     /(?:\/|\.ts)$/.test(entry) && existsSync(`test/${entry}`);
   expect(entries.filter((entry) => !isRight(entry))).toEqual([]);

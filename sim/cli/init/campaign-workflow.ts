@@ -14,7 +14,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
-        with: { node-version: 22 }
+        with: { node-version: 26 }
       - run: ${install}
       # Earlier campaigns are needed to tell which findings are new.
       - uses: actions/cache/restore@v6

@@ -62,7 +62,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
-        with: { node-version: 22 }
+        with: { node-version: 26 }
       # package.json says where schism comes from: a repository, or a file that is committed.
       - run: ${install}
       - run: npx --no schism run --strict ${scenarios.join(' ')}

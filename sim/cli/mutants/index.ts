@@ -41,8 +41,7 @@ const help = helpAfterOptions({
   notes: [
     'A bug counts as caught only if every search finds it. Runs, events and CPU time are ' +
       'medians up to the first violation, or over the whole budget if there was none. The ' +
-      'searches of a control share one budget. Outside Linux, before Node 22.19, CPU time is ' +
-      'measured by the wall clock.',
+      'searches of a control share one budget.',
     'Some bugs are marked as deep, because a search often misses them. The ' +
       'command lists them, and searches for one only if --only names it.',
     'An early warning that a mutant turns off may still aim attacks, and the result says if one ' +

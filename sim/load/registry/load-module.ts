@@ -59,9 +59,8 @@ const TYPESCRIPT_FILE = /\.[cm]?ts(?:$|[:'\s])/;
 const REFUSED = /^ERR_(?:UNSUPPORTED_|IMPORT_|REQUIRE_ESM)|MODULE_NOT_FOUND$/;
 
 /**
- * Node 20 runs no TypeScript. From 22.18 on it strips types, but it transforms no `enum`, and
- * treats imports and `__dirname` as in JavaScript. A module that has thrown by itself is not
- * evaluated again.
+ * Node strips types, but it transforms no `enum`, and treats imports and `__dirname` as in
+ * JavaScript. A module that has thrown by itself is not evaluated again.
  */
 function needsTsx(error: unknown, path: string): boolean {
   const code = String(codeOf(error));

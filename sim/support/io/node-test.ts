@@ -1,6 +1,5 @@
 /** Finds the running test of `node:test` and its timeouts. The runner has no API for that. */
 import { createHook } from 'node:async_hooks';
-import { parseArgs } from 'node:util';
 import { realMs } from './real-time.ts';
 
 interface NodeTest {
@@ -12,10 +11,10 @@ interface NodeTest {
   readonly parentTest?: NodeTest | null;
 }
 
-/** The timeout that ends first, of the test, its suites and its file. */
+/** The timeout that ends first, of the test and its suites. */
 export function nodeTestTimeout(): { readonly ms: number; readonly since: number } | undefined {
   if (!isRunning()) return undefined;
-  const all = [{ ms: fileTimeoutMs(), since: 0 }];
+  const all: { ms: number; since: number }[] = [];
   const now = process.hrtime.bigint();
   for (let test = currentTest(); test; test = test.parent) {
     const passedMs = Number(now - (test.startTime ?? now)) / 1e6;
@@ -46,12 +45,4 @@ function currentTest(): NodeTest | null | undefined {
     watch.disable();
   }
   return created.find(({ parentTest }) => parentTest)?.parentTest;
-}
-
-/** From Node 24 on, `--test-timeout` applies to each test instead. */
-function fileTimeoutMs(): number {
-  if (Number.parseInt(process.versions.node) >= 24) return 0;
-  const options = { 'test-timeout': { type: 'string' } } as const;
-  const { values } = parseArgs({ args: process.execArgv, options, strict: false });
-  return Number(values['test-timeout'] ?? 0);
 }

@@ -33,8 +33,7 @@ const texts = new Map<string, string>();
 
 /** The format of dotenv and Node, which substitute nothing. */
 export function parseDotenv(text: string): Record<string, string> {
-  // Node 20 takes a line of spaces, or an indented comment, for a part of the next name.
-  return parseEnv(text.replaceAll(/^[ \t]+(?=#|$)/gm, '')) as Record<string, string>;
+  return parseEnv(text) as Record<string, string>;
 }
 
 /** The passwords and the random words under the names that would be secret in an env file. */

@@ -1,11 +1,12 @@
-/** The entry of a worker thread that runs from source. Node 20 needs a loader for TypeScript. */
+/** The entry of a worker thread that runs from source. Users' TypeScript needs tsx. */
+import { registerHooks } from 'node:module';
 import { register as registerRequire } from 'tsx/cjs/api';
 import { register } from 'tsx/esm/api';
 
 register();
 // A user's module in a folder without `"type": "module"` is loaded by require.
 registerRequire();
-const scripts = new URL('../../../scripts/sources/', import.meta.url);
-const { addHooks } = await import(`${scripts.href}add-hooks.mjs`);
-await addHooks(new URL('hooks.mjs', scripts));
+const hooks = new URL('../../../scripts/sources/hooks.mjs', import.meta.url);
+const { load, resolve } = await import(hooks.href);
+registerHooks({ load, resolve });
 await (await import('./worker.ts')).start();

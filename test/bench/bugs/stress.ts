@@ -86,7 +86,7 @@ async function choosePorts(pair: Pair): Promise<Record<string, number>> {
   return Object.fromEntries(ports);
 }
 
-/** Node 20 does not run TypeScript, and a loader would slow down every restart. */
+/** Loading TypeScript would slow down every restart. */
 async function compile(pair: Pair, outfile: string): Promise<void> {
   await build({
     entryPoints: [join(import.meta.dirname, Object.values(pair.programs)[0]?.run as string)],

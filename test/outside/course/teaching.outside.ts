@@ -3,11 +3,10 @@ import { spawn } from 'node:child_process';
 import { createSocket, type Socket } from 'node:dgram';
 import { once } from 'node:events';
 import { mkdirSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import manifest from '../../../package.json' with { type: 'json' };
-import { fetchSecondNode, versions } from '../../../scripts/second-node.mjs';
-import { needs, needsLinux } from '../../helpers/needs.ts';
+import { needsLinux } from '../../helpers/needs.ts';
 import { blocks, checkout, Project } from '../install/project.ts';
 
 const commands = blocks('docs/teaching.md', 'sh').flatMap((block) => block.trim().split('\n'));
@@ -52,11 +51,11 @@ async function boundSocket(): Promise<Socket> {
 }
 
 /** Starts the page's three servers on free ports, and returns those. */
-async function startServers(node: string): Promise<number[]> {
+async function startServers(): Promise<number[]> {
   const sockets = await Promise.all([boundSocket(), boundSocket(), boundSocket()]);
   const ports = sockets.map((socket) => socket.address().port);
   await Promise.all(sockets.map((socket) => once(socket.close(), 'close')));
-  const env = { PATH: `${dirname(node)}:${process.env['PATH']}` };
+  const env = { PATH: process.env['PATH'] };
   for (const port of ports) {
     const command = serve
       .replaceAll(/:700(\d)/g, (_, number: string) => `:${ports[Number(number) - 1]}`)
@@ -73,12 +72,10 @@ async function startServers(node: string): Promise<number[]> {
 
 test('three servers answer a client outside the simulator', async () => {
   needsLinux();
-  const node = fetchSecondNode(versions.find((version) => version.startsWith('22.')));
-  needs('Node 22', node !== null);
   const solution = checkout.read('test/outside/course/solution.ts');
   student.write('raft/raft.ts', solution.replaceAll('../../examples/raft-course/', './'));
   const socket = await boundSocket();
-  const ports = await startServers(node as string);
+  const ports = await startServers();
   const client = `localhost:${socket.address().port}`;
   const request = JSON.stringify({ type: 'add', from: client, client, sequence: 1 });
   const retry = setInterval(() => {

@@ -1,7 +1,6 @@
 /** Properties give the same verdicts, and have valid types, with each version of fast-check. */
 import { expect, test } from 'vitest';
 import { readmeProperty } from '../../readme/blocks.ts';
-import { onNode } from './nodes.ts';
 import { Journey } from './journey.ts';
 import { checkout } from './project.ts';
 
@@ -15,7 +14,8 @@ test.each([
   ['5', 'nothing'],
 ])('fast-check %s needs %s', async (version, option) => {
   const unjudged = option === 'reporter' ? /upgrade fast-check[^]*\{ reporter \}/ : /^inconclusive/;
-  const project = onNode(version === '5' ? 'the newest' : 'this', new Journey());
+  const project = new Journey();
+  project.env['npm_config_prefer_offline'] = 'false';
   await project.installSchism();
   await project.run(`npm install --save-dev fast-check@${version}`);
   // This fails if the range of the peer dependency excludes the version.

@@ -1,9 +1,8 @@
 /** The README's way into a project, and the commands of its table. */
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { amount, isSoak } from '../../helpers/amount.ts';
-import { Journey, shortened } from './journey.ts';
-import { nodes, onNode } from './nodes.ts';
+import { amount } from '../../helpers/amount.ts';
+import { shortened } from './journey.ts';
 import { blocks, checkout, Project, tarball } from './project.ts';
 
 const rows = checkout.read('README.md').match(/(?<=^\| .*\) \| `)[^`]+/gm) ?? [];
@@ -30,18 +29,17 @@ async function runWorkflow(project: Project): Promise<void> {
   expect(await project.run(action.run, 0, env)).toContain(amount('100 runs', '2,000 runs'));
 }
 
-test.each(nodes)('the commands of the README work as printed on %s Node', async (node) => {
-  const isLiteral = node === 'this' || isSoak;
-  const project = onNode(node, isLiteral ? new Project() : new Journey());
+test('the commands of the README work as printed', async () => {
+  const project = new Project();
+  // Its installs ask the registry what is current.
+  project.env['npm_config_prefer_offline'] = 'false';
   const shown = blocks('README.md', 'sh').map((block) => block.trim().split('\n'));
   const [[scenario] = [], [search, replay] = [], install = [], property = []] = shown;
   const [installVitest = 'false', runVitest = 'false'] = property;
   const runInProject = (line = 'false', code = 0) =>
     project.run(line.replace(/.*npm run sim --/, 'npx --no schism'), code);
   for (const line of install) await project.run(line.replace(/\/path\/to\/\S+/, tarball));
-  if (isLiteral) await runWorkflow(project);
-  // The shared install has the last fast-check that supports this Node.
-  else await project.run('npm install fast-check@latest');
+  await runWorkflow(project);
   project.write('vote.test.ts', blocks('README.md', 'ts')[0] ?? '');
   await project.run(installVitest);
   expect(await project.run(runVitest, 1)).toContain('raft/election-safety');

@@ -2,7 +2,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { beforeAll, expect, test } from 'vitest';
-import { fetchSecondNode, versions } from '../../../scripts/second-node.mjs';
 import { Journey } from './journey.ts';
 import { pinned } from './project.ts';
 
@@ -33,16 +32,15 @@ beforeAll(async () => {
   await project.run('npx --no schism init --programs');
 });
 
-test.for([pinned('vitest'), 'vitest@5.1.2'])(
+test.for(['vitest@4.1.12', pinned('vitest')])(
   '%s runs the test of changed code',
-  async (vitest, { skip }) => {
-    const node = fetchSecondNode(versions[0]) ?? skip('Vitest 5 needs a newer Node');
+  async (vitest) => {
     await project.run(`npm install --save-dev ${vitest}`);
     for (const [name, text] of Object.entries(FILES)) project.write(name, text);
     await project.run(`git init -q && git add -A && ${COMMIT} -qm first`);
 
     const options = { cwd: project.folder, env: project.env };
-    const watcher = spawn(node, [VITEST, 'related', 'price.mjs', '--watch'], options);
+    const watcher = spawn(process.execPath, [VITEST, 'related', 'price.mjs', '--watch'], options);
     const exited = once(watcher, 'exit');
     let printed = '';
     watcher.stdout.on('data', (bytes: Buffer) => (printed += bytes.toString()));
@@ -62,7 +60,7 @@ test.for([pinned('vitest'), 'vitest@5.1.2'])(
       await exited;
     }
 
-    const listed = await project.run(`"${node}" ${VITEST} list --filesOnly --changed`);
+    const listed = await project.run(`node ${VITEST} list --filesOnly --changed`);
     expect(listed.trim()).toBe('price.test.mjs');
     expect(project.read('out/.gitignore')).toMatch(/^\/.*\.msgpack$/m);
   },

@@ -1,7 +1,5 @@
 /** Each way of docs/install-reference.md, in an empty folder, up to the examples of the manual. */
-import { delimiter, dirname } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
-import { fetchSecondNode, versions } from '../../../scripts/second-node.mjs';
 import { isSoak } from '../../helpers/amount.ts';
 import { RAFT_RUNS, shortened } from './journey.ts';
 import { blocks, checkout, pinned, Project, repository, tarball, tool } from './project.ts';
@@ -25,13 +23,8 @@ type Manager = keyof typeof managers;
 /** The programs of the gallery's example need these. */
 const clients = pinned('ioredis', 'redlock');
 
-async function installed(manager: Manager, source: 'tarball' | 'git', major: number) {
+async function installed(manager: Manager, source: 'tarball' | 'git') {
   const project = new Project();
-  if (!process.version.startsWith(`v${major}.`)) {
-    const node = fetchSecondNode(versions.find((version) => version.startsWith(`${major}.`)));
-    project.env['PATH'] = `${dirname(node ?? '')}${delimiter}${project.env['PATH']}`;
-  }
-  expect(await project.run('node --version')).toContain(`v${major}.`);
   const filled = (text: string) =>
     text
       .replace('/path/to/schism-0.15.0.tgz', sources.tarball)
@@ -80,23 +73,22 @@ async function findsTwoHolders(project: Project, runner: 'vitest' | 'node:test')
   expect(await project.run(replay)).toMatch(/the same run[^]*one.holder/);
 }
 
-/** One of each layout of `node_modules`, source, version of Node and test runner. */
+/** One of each layout of `node_modules`, source and test runner. */
 const ways = [
-  ['pnpm', 'tarball', 20, 'vitest'],
-  ['yarn 4', 'tarball', 24, 'node:test'],
-  ['npm', 'git', 22, 'node:test'],
+  ['pnpm', 'tarball', 'vitest'],
+  ['yarn 4', 'tarball', 'node:test'],
+  ['npm', 'git', 'node:test'],
 ] as const;
 const otherWays = [
-  ['npm', 'tarball', 22, 'vitest'],
-  ['yarn 1', 'tarball', 22, 'node:test'],
-  ['npm', 'git', 20, 'node:test'],
-  ['pnpm', 'git', 24, 'node:test'],
+  ['npm', 'tarball', 'vitest'],
+  ['yarn 1', 'tarball', 'node:test'],
+  ['pnpm', 'git', 'node:test'],
 ] as const;
 
 test.each([...ways, ...(isSoak ? otherWays : [])])(
-  '%s installs from %s, and all works on Node %i with %s',
-  async (manager, source, major, runner) => {
-    const project = await installed(manager, source, major);
+  '%s installs from %s, and all works with %s',
+  async (manager, source, runner) => {
+    const project = await installed(manager, source);
 
     const [first = ''] =
       /(?<=^ {2})schism \S+/m.exec(await project.run('npx --no schism help')) ?? [];

@@ -1,4 +1,4 @@
-/** Published packages work through a partition and a crash, alike on two versions of Node. */
+/** Published packages work through a partition and a crash. */
 import { execFile } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -6,9 +6,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { secondNode } from '../../../scripts/second-node.mjs';
 import type { Told } from '../../programs/run-programs.ts';
-import { amount } from '../../helpers/amount.ts';
 import { play } from '../play.ts';
 import { copyLock } from '../locked.ts';
 import { clusters, scenarioOf } from './clusters.ts';
@@ -35,11 +33,7 @@ test('the lock of the packages names no registry', () => {
   expect(readFileSync(beside('project/package-lock.json'), 'utf8')).not.toContain('"resolved"');
 });
 
-const names = Object.keys(clusters);
-/** The clusters that are also run under a second version of Node. */
-const compared = names.filter((_, index) => index % amount(4, 1) === 0);
-
-describe.each(Object.entries(clusters))('%s', (name, cluster) => {
+describe.each(Object.entries(clusters))('%s', (_name, cluster) => {
   let runs: Told[] = [];
   beforeAll(async () => {
     runs = await play(scenarioOf(cluster), folder, [7, 8, 7]);
@@ -68,12 +62,4 @@ describe.each(Object.entries(clusters))('%s', (name, cluster) => {
     expect(runs[2]).toEqual(runs[0]);
     expect(runs[1]?.hash).not.toBe(runs[0]?.hash);
   });
-
-  test.runIf(compared.includes(name))(
-    'a second version of Node gives the same run',
-    async ({ skip }) => {
-      const node = secondNode() ?? skip('npm run second-node brings one');
-      expect(await play(scenarioOf(cluster), folder, [8], node)).toEqual([runs[1]]);
-    },
-  );
 });

@@ -1,4 +1,4 @@
-/** Traces of Linux on x64 replay on Windows, on Arm and on the newest Node. */
+/** Traces of Linux on x64 replay on Windows and on Arm. */
 import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -40,9 +40,8 @@ beforeAll(() => {
 afterAll(() => void run(PLATFORM, 'windows', 'wait'));
 
 describe.each([
-  ['windows', /^win32 x64 /],
-  ['arm', /^linux arm64 /],
-  ['newest', /^linux x64 v26\./],
+  ['windows', /^win32 x64 v26\./],
+  ['arm', /^linux arm64 v26\./],
 ])('%s', (platform, build) => {
   const node = (...args: string[]) => run(PLATFORM, platform, 'node', ...args);
 
