@@ -16,7 +16,7 @@ const { outputFiles, metafile } = await build({
   minify: true,
   metafile: true,
   write: false,
-  target: 'es2022',
+  target: 'es2025',
   logLevel: 'error',
 });
 const licences = licencesOf(Object.keys(metafile.inputs)).replaceAll('*/', '* /');

@@ -63,7 +63,7 @@ async function workerText() {
     build: {
       write: false,
       rolldownOptions,
-      target: 'es2022',
+      target: 'es2025',
       lib: { entry: 'sim/report/viewer/fork/worker.ts', formats: ['iife'], name: 'schismWorker' },
     },
   });
@@ -86,7 +86,7 @@ try {
     build: {
       outDir: folder,
       emptyOutDir: false,
-      target: 'es2022',
+      target: 'es2025',
       modulePreload: false,
       rolldownOptions,
     },

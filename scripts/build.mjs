@@ -34,7 +34,7 @@ async function writeModules(names) {
     outdir: dist,
     outbase: root,
     write: false,
-    target: 'es2023',
+    target: 'node26',
     logLevel: 'error',
   });
   const specifier = /((?:^(?:import|export|\}).* from |^import |\bimport\()"\.[^"]*)\.ts"/gm;

@@ -31,7 +31,7 @@ const common = {
   bundle: true,
   platform: 'node',
   format: 'cjs',
-  target: 'node20',
+  target: 'node26',
   logLevel: 'error',
 };
 
@@ -118,14 +118,7 @@ async function bundle(outfile, sources) {
     legalComments: 'none',
     mainFields: ['module', 'main'],
     alias: { 'fast-check': OWN_FAST_CHECK },
-    external: [
-      'esbuild',
-      OWN_FAST_CHECK,
-      'open',
-      'tinyglobby',
-      'tsx',
-      ...Object.keys(peerDependencies),
-    ],
+    external: ['esbuild', OWN_FAST_CHECK, 'open', 'tsx', ...Object.keys(peerDependencies)],
     plugins: [adapted(sources, having(/\bimport\.meta\b/))],
     supported: { 'dynamic-import': false },
     define: { 'import.meta': '__meta', 'globalThis.__zod_globalConfig': '__zodConfig' },
@@ -140,15 +133,13 @@ async function bundle(outfile, sources) {
 function finished(code) {
   // esbuild has turned `import()` into `require`. The same length keeps the source map right.
   const later = 'Promise.resolve().then(() => ';
-  return (
-    code
-      .replaceAll(`${later}__toESM(require(`, `${later}__first(__later(`)
-      // V8 reads ASCII without decoding and in half the memory. esbuild does not escape regexps.
-      .replaceAll(
-        /[\u0080-\uffff]/g,
-        (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`,
-      )
-  );
+  return code
+    .replaceAll(`${later}__toESM(require(`, `${later}__first(__later(`)
+    // V8 reads ASCII without decoding and in half the memory. esbuild does not escape regexps.
+    .replaceAll(
+      /[\u0080-\uffff]/g,
+      (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`,
+    );
 }
 
 /**

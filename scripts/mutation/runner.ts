@@ -2,9 +2,8 @@
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { startTests } from '@vitest/runner';
-import { getTasks } from '@vitest/runner/utils';
 import { TestRunner, vi, type RunnerTask } from 'vitest';
+import { startTests } from 'vitest/internal/browser';
 import type { Failure, Reply, Request, TestPlace, Trial, TrialResult } from './messages.ts';
 
 const HITS_BETWEEN_CHECKS = 4096;
@@ -32,6 +31,11 @@ function isMutantActive(id: string): boolean {
 
 function send(reply: Reply): void {
   socket.write(`${JSON.stringify(reply)}\n`);
+}
+
+function errorsIn(task: RunnerTask): { readonly message: string }[] {
+  const inner = task.type === 'suite' ? task.tasks.flatMap(errorsIn) : [];
+  return [...(task.result?.errors ?? []), ...inner];
 }
 
 export default class TrialRunner extends TestRunner {
@@ -85,7 +89,7 @@ export default class TrialRunner extends TestRunner {
     vi.restoreAllMocks();
     process.chdir(this.config.root);
 
-    const error = getTasks(files).flatMap((task) => task.result?.errors ?? [])[0];
+    const error = files.flatMap(errorsIn)[0];
     const kind = isOverdue ? 'timeout' : 'failed';
     const failure: Failure | null = error ? { ...place, kind, message: error.message } : null;
     return { failure, reached: [...reached], ms: processorMs() - startedMs };

@@ -49,7 +49,7 @@ export { drawMachine } from './prepare/machine.ts';
 export { factsOf, USUAL_FACTS } from './prepare/facts.ts';
 export { expectationOf, prepare } from './prepare/prepare.ts';
 export type { Expectation, Prepared } from './prepare/prepare.ts';
-export { runUntilTime, scriptSteps } from './prepare/script.ts';
+export { scriptSteps } from './prepare/script.ts';
 export { hasPlannedFaults, randomFaultsEnd } from './prepare/timeline.ts';
 export { directorOf, drawnTimeline, faultModelOf, faultOf } from './prepare/timeline.ts';
 export {

@@ -1,7 +1,7 @@
 /** The search: tries many schedules until one violates an invariant. */
 export { abstractState } from './abstract.ts';
-export { forever, SearchContext, SHARED_SEED } from './search-strategy.ts';
-export type { SearchStrategy, MakeWorld, Played, Runs, RunTimeline } from './search-strategy.ts';
+export { SearchContext, SHARED_SEED } from './search-strategy.ts';
+export type { SearchStrategy, MakeWorld, Played, RunTimeline } from './search-strategy.ts';
 export { furtherRuns, runsWithFault, runsWithProgressCheck, wholeRuns, type Aim } from './aims.ts';
 export { attack } from './attack/index.ts';
 export { ScopedBounds } from './bounds.ts';
@@ -27,7 +27,7 @@ export { Pct, pct } from './strategies/pct.ts';
 export { RandomWalk, randomWalk } from './strategies/random-walk.ts';
 export { StaleLeader } from './strategies/stale-leader.ts';
 export { swarm, SWARM_US, swarmPlan } from './strategies/swarm.ts';
-export { ordinaryWeights, weighted, weightsOf } from './weights.ts';
+export { ordinaryWeights, weighted } from './weights.ts';
 export { concludeGiven, type FaultTimes } from './strategies/given-run.ts';
 export { awaitsWholePhase, waitsIn } from './strategies/lengthen.ts';
 export type { Playing, Repeater, Run as PlayedTimeline } from './strategies/player.ts';

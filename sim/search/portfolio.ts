@@ -26,7 +26,7 @@ import { allowsUntimedRuns, type Traits } from './traits.ts';
 import { turns } from './turns/index.ts';
 
 /** A strategy's part of the runs. */
-export interface Share {
+interface Share {
   readonly strategy: SearchStrategy;
   /** Its weight in the draw, as a whole number. */
   readonly weight: number;

@@ -84,7 +84,7 @@ function split(whole: Part): Part[] {
 /** An old array or object is not in the patch, because the previous state has it. */
 export function editOf(op: Patch['op'], part: Part, value: unknown, old: unknown): Patch {
   const before = isObject(old) ? undefined : (old as Patch['before']);
-  return { op, path: pathOf(part), value: value as Patch['value'], before };
+  return { op, path: pathOf(part), value, before };
 }
 
 function pathOf({ parent, key }: Part): Patch['path'] {

@@ -201,7 +201,7 @@ export class Recorder implements Observer {
       endsFaults: endsFaults ? true : undefined,
       cause: cause < 0 ? undefined : cause,
       previous: this.previous(event),
-      payload: (payload ?? undefined) as TraceEvent['payload'],
+      payload: payload ?? undefined,
       fault: parts.fault,
       sends: parts.sends,
       logs: parts.logs,

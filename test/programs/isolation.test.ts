@@ -48,7 +48,7 @@ const ways: readonly (readonly [code: string, gets: string])[] = [
   ["process.chdir('/etc')", 'refused'],
 ];
 
-test.sequential('every known escape from the realm is simulated or refused', async () => {
+test('every known escape from the realm is simulated or refused', async () => {
   const tries = ways.map(([code]) => `tell(() => (${code}));`);
   const timeZone = process.env['TZ'];
   const { said } = await runPrograms(

@@ -33,7 +33,12 @@ const stalling = subject({
 
 function reportOf<T>(property: fc.IProperty<T>, options: fc.Parameters<T> = {}): string {
   try {
-    fc.assert(property, { seed: 1, numRuns: 500, plugins: [plugin({ out: folder })], ...options });
+    fc.assert<T>(property, {
+      seed: 1,
+      numRuns: 500,
+      plugins: [plugin({ out: folder })],
+      ...options,
+    });
   } catch (error) {
     return (error as Error).message;
   }

@@ -1,6 +1,5 @@
 /** Users copy examples, and a model of their own replaces the default's `kill` and `break`. */
-import { readFileSync } from 'node:fs';
-import { globSync } from 'tinyglobby';
+import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { databaseExample } from '../../sim/cli/init/database.ts';
@@ -68,7 +67,7 @@ test.each([
 
 test('the examples for programs allow kill and break', () => {
   const patterns = ['README.md', '{docs,skills}/**/*.md', 'scenarios/**/*.{md,ts,yaml}'];
-  const files = globSync(patterns, { ignore: ['**/node_modules', '**/out'] });
+  const files = globSync(patterns, { exclude: ['**/node_modules', '**/out'] });
   const lacking = files.filter((file) => examplesIn(file).some(lacksFaults));
   const excepted = Object.values(exceptions).flat();
   const exceptedFiles = globSync(excepted);

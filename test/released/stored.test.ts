@@ -2,9 +2,16 @@
  * Every file that a release has stored goes through every reader. Today's code may give another run
  * than the stored one, so nothing here depends on a hash, and no reader may exit with 2 or 70.
  */
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  globSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  writeFileSync,
+} from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { globSync } from 'tinyglobby';
 import { assert, describe, expect, test, vi } from 'vitest';
 import { parse } from 'yaml';
 import manifest from '../../package.json' with { type: 'json' };
@@ -250,7 +257,7 @@ slow('a journal keeps the codes, facts and strategies that no longer exist', asy
   const store = newFolder();
   cpSync('test/released/37887f12a/campaigns', store, { recursive: true });
   const names = /"(?:regression-unread|not-simulated|progress-stalled|phases|has-decision)"/g;
-  for (const path of globSync('*/*', { cwd: store, absolute: true })) {
+  for (const path of globSync(join(store, '*/*'))) {
     const entries = textOf(path).trim().split('\n');
     const lines = entries
       .map((line) => JSON.stringify(JSON.parse(line).entry))

@@ -1,8 +1,8 @@
 /** Every test is in exactly one part of the sets, and the commands run those parts. */
-import { existsSync, readFileSync } from 'node:fs';
-import { globSync } from 'tinyglobby';
+import { existsSync, globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
+import { withSlashes } from '../helpers/paths.ts';
 import { CORE, filesOf, partOf, PARTS, RELEASE } from '../helpers/sets.ts';
 import type { Part, Tier } from '../helpers/sets.ts';
 
@@ -12,8 +12,8 @@ const all = linesOf('test');
 
 test('every file that is named like a test has a tier', () => {
   // A `project` is a user's folder, whose tests an outside test starts.
-  const ignore = ['**/node_modules/**', '**/project/**', 'test/released/*/*/**'];
-  const named = globSync('test/**/*.{test,spec,outside}.*', { ignore });
+  const exclude = ['**/node_modules/**', '**/project/**', 'test/released/*/*/**'];
+  const named = globSync('test/**/*.{test,spec,outside}.*', { exclude }).map(withSlashes);
   const inTier = new Set(all.map((line) => line.replace(/^\S+ /, '')));
   expect(named.filter((path) => !inTier.has(path))).toEqual([]);
   expect(inTier.size).toBe(named.length);

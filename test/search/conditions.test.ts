@@ -21,7 +21,9 @@ function faultsIn(tested: Subject): string[] {
   for (let seed = 0; seed < 16; seed++) {
     expect(runner.run(stalls, seed, (world) => notes.watch(world)).violation).toBeNull();
   }
-  return notes.steps.flatMap(({ fault }) => (fault ? String(fault['problem'] ?? fault.kind) : []));
+  return notes.steps.flatMap(({ fault }) =>
+    fault ? ((fault['problem'] as string | undefined) ?? fault.kind) : [],
+  );
 }
 
 test('some runs have a slow disk, unless writes take no time', () => {

@@ -25,6 +25,7 @@ const plain = {
   }),
 };
 
+// oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- each caller names its state
 function never<State>(isWrong: (states: (State | null)[]) => boolean): Invariant[] {
   const monitor: Monitor = {
     afterEvent: ({ nodes }) =>

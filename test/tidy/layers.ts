@@ -40,14 +40,14 @@ const sim = (names: string) =>
 
 /** The layers, from the bottom up. A folder that is not here may not exist. */
 export const layers: readonly Layer[] = [
-  { folder: 'sim/support/package', may: [], packages: ['escape-string-regexp'] },
+  { folder: 'sim/support/package', may: [] },
   { folder: 'sim/support/suggest', may: [], packages: ['fastest-levenshtein'], browser: true },
   { folder: 'sim/support/look', may: [], browser: true },
   { folder: 'sim/support/syntax', may: [], packages: ['acorn', 'acorn-walk'], browser: true },
   {
     folder: 'sim/support/io',
     may: sim('suggest'),
-    packages: ['@exodus/bytes', 'escape-string-regexp'],
+    packages: ['@exodus/bytes'],
   },
   { folder: 'sim/support/test-runner', may: sim('io') },
   { folder: 'sim/support/threads', may: sim('package io'), packages: ['tsx'] },
@@ -77,7 +77,7 @@ export const layers: readonly Layer[] = [
   {
     folder: 'sim/programs/compose',
     may: sim('scenario engine io'),
-    packages: ['dockerfile-ast', 'escape-string-regexp', 'unbash', 'which', 'yaml', 'zod'],
+    packages: ['dockerfile-ast', 'unbash', 'which', 'yaml', 'zod'],
   },
   { folder: 'sim/programs/machine', may: ['type sim/scenario', 'sim/engine'] },
   {
@@ -88,7 +88,6 @@ export const layers: readonly Layer[] = [
       'acorn',
       'acorn-walk',
       'esbuild',
-      'escape-string-regexp',
       'istanbul-lib-coverage',
       'istanbul-lib-report',
       'istanbul-reports',
@@ -105,7 +104,6 @@ export const layers: readonly Layer[] = [
       '@rgrove/parse-xml',
       'aedes',
       'bson',
-      'escape-string-regexp',
       'postal-mime',
       'smtp-server',
       'zod',
@@ -125,7 +123,7 @@ export const layers: readonly Layer[] = [
   {
     folder: 'sim/programs/linux',
     may: sim('machine engine io'),
-    packages: ['escape-string-regexp', 'iced-x86', 'which'],
+    packages: ['iced-x86', 'which'],
   },
   {
     folder: 'sim/programs/cluster',
@@ -133,7 +131,7 @@ export const layers: readonly Layer[] = [
       ...sim('machine node linux stand-ins wire compose rules scenario values engine io'),
       'invariants',
     ],
-    packages: ['escape-string-regexp', 'pg-types', 'zod'],
+    packages: ['pg-types', 'zod'],
   },
   {
     folder: 'sim/programs/maelstrom',
@@ -228,14 +226,7 @@ export const layers: readonly Layer[] = [
       'protocols',
       'invariants',
     ],
-    packages: [
-      'preact',
-      '@preact/signals',
-      '@observablehq/plot',
-      '@msgpack/msgpack',
-      'zod',
-      'escape-string-regexp',
-    ],
+    packages: ['preact', '@preact/signals', '@observablehq/plot', '@msgpack/msgpack', 'zod'],
   },
   {
     folder: 'sim/report',
@@ -291,7 +282,7 @@ export const layers: readonly Layer[] = [
   {
     folder: 'sim/cli',
     may: everything,
-    packages: ['commander', 'open', 'tinyglobby', 'tsx', 'yaml', 'zod'],
+    packages: ['commander', 'open', 'tsx', 'yaml', 'zod'],
   },
   { folder: 'sim/frontends/action', may: ['sim/cli', 'sim/evidence', 'sim/support/package'] },
   {
@@ -315,7 +306,7 @@ export const layers: readonly Layer[] = [
   {
     folder: 'sim/frontends/vitest',
     may: sim('registry scenario io'),
-    packages: ['acorn', 'acorn-walk', 'esbuild', 'tinyglobby', 'vitest', 'yaml'],
+    packages: ['acorn', 'acorn-walk', 'esbuild', 'vitest', 'yaml'],
   },
   // What the package exports under its own name.
   { folder: 'sim/api', may: everything },

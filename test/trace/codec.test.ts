@@ -1,4 +1,5 @@
 /** Whatever text or name a program stores comes back from a trace unchanged. */
+import { encode } from '@msgpack/msgpack';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { traceDecoder, traceEncoder } from '../../sim/trace/file/codec.ts';
@@ -33,6 +34,11 @@ test('strings are preserved as values, in lists, in fields and as field names', 
     }),
     { seed: 20260301, numRuns: 300 },
   );
+});
+
+test('fields named constructor and prototype are read as stored traces have them', () => {
+  const value = { constructor: 1, prototype: 2 };
+  expect(traceDecoder().decode(encode(value))).toEqual(value);
 });
 
 test('ordinary values are written as the library alone writes them', () => {

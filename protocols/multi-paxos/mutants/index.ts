@@ -11,8 +11,6 @@ import { recoveryMutants } from './recovery.ts';
 import { multiPaxos } from './switched.ts';
 import { paperRules, type GivenRules } from './switches.ts';
 
-export type { MultiPaxosMutant } from './mutant.ts';
-
 /** These invariants fire before agreement is violated. Each remark explains why. */
 const beforeAgreement: Readonly<Record<string, string>> = {
   'multi-paxos/promise-kept':

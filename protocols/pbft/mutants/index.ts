@@ -12,8 +12,6 @@ import { paperRules, pbft, type GivenRules } from './switches.ts';
 import { tentativeMutants } from './tentative.ts';
 import { viewChangeMutants } from './view-changes.ts';
 
-export type { PbftMutant } from './mutant.ts';
-
 /** These invariants fire before agreement or liveness is violated. Each remark explains why. */
 const earlyWarningRemarks: Readonly<Record<string, string>> = {
   [COMMITTED]:

@@ -33,11 +33,7 @@ const others = [
   { lock: 'yarn.lock', add: 'yarn add --dev', install: 'corepack yarn install' },
 ];
 
-/** fast-check 5 needs Node 22, which pnpm and Yarn do not consider when they choose a version. */
-const FOR_PROPERTIES = [
-  'vitest',
-  process.version.startsWith('v20.') ? 'fast-check@4' : 'fast-check',
-];
+const FOR_PROPERTIES = ['vitest', 'fast-check'];
 
 export function initCommand(folder: string, flags: InitFlags, { io }: Session): void {
   const given = (['class', 'raft', 'programs', 'database', 'protocol', 'campaign'] as const).filter(

@@ -96,7 +96,7 @@ export const compilerText = `{
     "strict": true,
     "skipLibCheck": true,
     "noEmit": true,
-    "target": "es2023",
+    "target": "es2025",
     "module": "preserve",
     "allowImportingTsExtensions": true
   }

@@ -112,13 +112,11 @@ export class Schemas {
     const length = Math.min(Math.max(least, depth < MAX_DEPTH ? 1 : 0), most, 10);
     if (length === 0) return fc.constant([]);
     const item = this.arbitrary(schema['items'], name, depth + 1);
-    return (
-      fc
-        .array(item, { minLength: 3 * length, maxLength: 3 * length })
-        .map((all) => [...new Map(all.map((one) => [JSON.stringify(one), one])).values(), ...all])
-        // Distinct items come first, for `uniqueItems`.
-        .map((all) => all.slice(0, length))
-    );
+    return fc
+      .array(item, { minLength: 3 * length, maxLength: 3 * length })
+      .map((all) => [...new Map(all.map((one) => [JSON.stringify(one), one])).values(), ...all])
+      // Distinct items come first, for `uniqueItems`.
+      .map((all) => all.slice(0, length));
   }
 
   private object(schema: Fields, depth: number): Arbitrary<unknown> {

@@ -1,6 +1,6 @@
 /** Finds the files that strings name: as paths, in commands, or as services of a Compose file. */
+import { globSync } from 'node:fs';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
-import { globSync } from 'tinyglobby';
 import { commandFilesIn } from '../../load/registry/index.ts';
 import { isCommand } from '../../scenario/index.ts';
 import { isFile, isFolder } from '../../support/io/index.ts';
@@ -109,6 +109,8 @@ const isOwnCode = (file: string): boolean => isCode(file) && !isInstalled(file);
 
 export function matching(patterns: readonly string[], cwd: string): string[] {
   if (!isFolder(cwd)) return [];
-  const options = { cwd, expandDirectories: false, ignore: ['**/{node_modules,out}/**'] };
-  return globSync(patterns, options).map((path) => resolve(cwd, path));
+  const options = { cwd, followSymlinks: true, exclude: ['**/{node_modules,out}/**'] };
+  return globSync(patterns, options)
+    .map((path) => resolve(cwd, path))
+    .filter((path) => isFile(path));
 }

@@ -56,7 +56,7 @@ export interface Paced extends Monitor {
 }
 
 /** The commands until the check has an answer. Each depends on the state after the last wait. */
-export function* commandsFor(world: World, isDone = hasAnswer): Generator<SentCommand, void> {
+function* commandsFor(world: World, isDone = hasAnswer): Generator<SentCommand, void> {
   if (!Number.isFinite(unitUs(world))) return;
   for (let number = 0; isGoingOn(world, isDone); number++) {
     const overtimes = waitingIn(world).map(({ overtimeUs }) => overtimeUs);

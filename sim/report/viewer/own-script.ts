@@ -47,7 +47,7 @@ export async function ownScript(name: string): Promise<OwnScript> {
       minify: true,
       charset: 'ascii',
       format: 'iife',
-      target: 'es2022',
+      target: 'es2025',
       logLevel: 'silent',
     });
     return { script: outputFiles[0]?.text ?? null, problem: '', note: '' };

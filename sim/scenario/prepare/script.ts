@@ -175,7 +175,7 @@ function skip(world: World, us: number): null {
  * Performs events in the order of virtual time, up to and including those at `untilUs`. Returns
  * false if the world's count of events has reached `lastEvent` before that.
  */
-export function runUntilTime(world: World, untilUs: number, lastEvent = Infinity): boolean {
+function runUntilTime(world: World, untilUs: number, lastEvent = Infinity): boolean {
   const isCut = (): boolean => world.violation === null && world.counters.events >= lastEvent;
   takeSteps(world.protocol, () => {
     if (world.violation !== null || isCut()) return false;

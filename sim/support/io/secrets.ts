@@ -1,5 +1,4 @@
 /** Hides the values of env files, and passwords in URLs, in text that Schism shows or shares. */
-import escapeRegExp from 'escape-string-regexp';
 
 const MASK = '***';
 /** For a name in snake case. The word may stand anywhere, unless the rest says what else it is. */
@@ -279,7 +278,7 @@ function maskOf(secrets: readonly string[]): (text: string) => string {
 
 /** A short secret is masked only as a whole word, and digits not where JSON has a number. */
 export function patternOf(secret: string): string {
-  const escaped = escapeRegExp(secret);
+  const escaped = RegExp.escape(secret);
   if (/^\d+$/.test(secret)) return String.raw`(?<![\w.]|(?:":|[[,])\s{0,40})${escaped}(?!\w)`;
   return secret.length < 8 ? String.raw`(?<!\w)${escaped}(?!\w)` : escaped;
 }

@@ -1,7 +1,6 @@
 /** Makes stack traces name source lines. The source map is read when a stack first needs it. */
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import escapeRegExp from 'escape-string-regexp';
 
 /** The column in the bundle, and the source's index, line and column, all counted from 0. */
 type Segment = [number, number, number, number];
@@ -23,7 +22,7 @@ export function mapStacks(file: string): void {
   // oxlint-disable-next-line unbound-method -- it is called with its receiver
   const format = Error.prepareStackTrace as typeof Error.prepareStackTrace | undefined;
   if (format === undefined) return;
-  const frames = new RegExp(`${escapeRegExp(file)}:(\\d+):(\\d+)`, 'g');
+  const frames = new RegExp(`${RegExp.escape(file)}:(\\d+):(\\d+)`, 'g');
   let places: Places | undefined;
   const placeOf = (frame: string, line: string, column: string): string => {
     try {

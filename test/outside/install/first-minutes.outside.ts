@@ -64,7 +64,7 @@ test('every example of an import runs, and has its types under node16 and bundle
   const examples = [...blocks('docs/api.md', 'ts'), ...blocks('docs/search.md', 'ts')];
   const files = examples.map((_text, i) => `example-${i}.mts`);
   for (const [i, file] of files.entries()) project.write(file, examples[i] ?? '');
-  const tsc = [tool('typescript/bin/tsc'), '--strict --target es2023 --types node', ...files].join(
+  const tsc = [tool('typescript/bin/tsc'), '--strict --target es2025 --types node', ...files].join(
     ' ',
   );
   await project.run(`${tsc} --module preserve --moduleResolution bundler --noEmit --skipLibCheck`);

@@ -14,7 +14,7 @@ beforeAll(async () => {
 
 const managers = {
   npm: 'npm',
-  pnpm: tool('pnpm/bin/pnpm.cjs'),
+  pnpm: tool('pnpm/bin/pnpm.mjs'),
   'yarn 1': tool('yarn/bin/yarn.js'),
   'yarn 4': tool('@yarnpkg/cli-dist/bin/yarn.js'),
 };

@@ -1,7 +1,6 @@
 /** `Check fix` after each entry point: with a right fix, no fix, and a fix with another bug. */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { globSync } from 'tinyglobby';
 import { expect } from 'vitest';
 import { cliProcess, temporaryFolder } from '../../cli/harness.ts';
 import { slow } from '../../helpers/slow.ts';
@@ -121,7 +120,8 @@ slow.each(CELLS)('%s: %s', async (name, title) => {
   const { outcome, text } = await resultOf(name === 'shrink' ? 'run' : name, subject, options);
   expect(outcome, text).toBe('failed');
   await inFolder(subject.folder, async () => {
-    const [saved = ''] = globSync('**/*.msgpack', { cwd: parent, absolute: true, dot: true });
+    const names = readdirSync(parent, { recursive: true, encoding: 'utf8' });
+    const saved = join(parent, names.find((one) => one.endsWith('.msgpack')) ?? '');
     if (name === 'shrink') await schism(['shrink', saved, '-j1', '--out', 'shrunk.msgpack']);
     const trace = name === 'shrink' ? 'shrunk.msgpack' : saved;
     const answers: string[] = [];

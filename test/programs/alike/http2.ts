@@ -4,6 +4,7 @@ import http2, {
   type ClientHttp2Session,
   type ClientHttp2Stream,
   type Http2Server,
+  type ServerHttp2Stream,
 } from 'node:http2';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -75,14 +76,14 @@ export const http2Cases: Cases = {
   'an HTTP/2 server pushes, and limits its streams'(say) {
     let open = 0;
     const server = http2.createServer({ settings: { maxConcurrentStreams: 1 } });
-    server.on('stream', (stream) => {
+    server.on('stream', (stream: ServerHttp2Stream) => {
       say(++open);
       stream.pushStream({ ':path': '/pushed' }, (_error, pushed) => pushed.end('gift'));
       setTimeout(() => stream.end(String(open--)), 20);
     });
     return talk(server, async (session) => {
       session.on('stream', (pushed, headers) =>
-        pushed.on('data', (data) => say(headers[':path'], String(data))),
+        pushed.on('data', (data: Buffer) => say(headers[':path'], String(data))),
       );
       await nextEvent(session, 'localSettings');
       await Promise.all([1, 2].map(() => nextEvent(session.request().resume(), 'close')));
@@ -91,7 +92,7 @@ export const http2Cases: Cases = {
   'an HTTP/2 server sends a file, or reports why it cannot'(say) {
     const path = join(mkdtempSync(join(tmpdir(), 'alike-')), 'file');
     writeFileSync(path, 'abcdef');
-    const server = http2.createServer().on('stream', (stream) => {
+    const server = http2.createServer().on('stream', (stream: ServerHttp2Stream) => {
       const onError = () => stream.respond({ ':status': 404 }, { endStream: true });
       stream.respondWithFile(path, {}, { offset: 1, length: 3, onError });
     });

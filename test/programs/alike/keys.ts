@@ -11,8 +11,8 @@ export const keys: Cases = {
     const pairs = ['P-256', 'P-384', 'secp256k1'].map((namedCurve) =>
       generateKeyPairSync('ec', { namedCurve }),
     );
-    pairs.push(generateKeyPairSync('rsa', { modulusLength: 1024 }));
-    for (const { privateKey, publicKey } of pairs) {
+    const rsa = generateKeyPairSync('rsa', { modulusLength: 1024 });
+    for (const { privateKey, publicKey } of [...pairs, rsa]) {
       say(publicKey.asymmetricKeyDetails);
       for (const name of ['sha1', 'sha256', 'sha512']) {
         say(verify(name, data, publicKey, createSign(name).update(data).sign(privateKey)));

@@ -123,7 +123,7 @@ export const streams: Cases = {
     );
     say(all);
     for await (const chunk of right as unknown as AsyncIterable<string>) say(chunk);
-    const bytes = new ReadableStream<Uint8Array>({
+    const bytes = new ReadableStream<NodeJS.BufferSource>({
       start(controller) {
         controller.enqueue(new Uint8Array([0xc3]));
         controller.enqueue(new Uint8Array([0xa4, 33]));

@@ -31,7 +31,7 @@ function selfSigned(name: string): { readonly key: string; readonly cert: string
     ed25519,
     der(3, Buffer.from([0]), crypto.sign(null, body, privateKey)),
   );
-  const key = String(privateKey.export({ type: 'pkcs8', format: 'pem' }));
+  const key = privateKey.export({ type: 'pkcs8', format: 'pem' });
   return { key, cert: new crypto.X509Certificate(whole).toString() };
 }
 async function portOf(server: net.Server): Promise<number> {

@@ -69,7 +69,7 @@ export const values: Cases = {
     const decoder = new TextDecoderStream('latin1');
     const source = new Blob([new Uint8Array([228])]).stream();
     const parts = [source, decoder, new WritableStream({ write: (text) => say(text) })];
-    await pipeline(parts as unknown as NodeJS.ReadWriteStream[]);
+    await pipeline(parts as unknown as [Duplex, Duplex, Duplex]);
     const closing = new ReadableStream({ start: (controller) => controller.close() });
     await finished(closing as never);
     const both = Duplex.fromWeb(Duplex.toWeb(new PassThrough()));

@@ -1,6 +1,5 @@
 /** Tells a field that a program shows only when something is wrong from a misspelt name. */
 import { readFileSync } from 'node:fs';
-import escapeRegExp from 'escape-string-regexp';
 import type { WorldView } from '../../../engine/index.ts';
 import type { Executable } from '../../machine/index.ts';
 import { placeOf } from '../phases/processes.ts';
@@ -50,7 +49,7 @@ function textOf(path: string): string {
 /** A comment, a variable or a longer name with the same word does not count. */
 export function setsField(source: string, field: string): boolean {
   const code = source.replaceAll(/(?:^|\s)\/\/.*|^\s*\/\*[^]*?\*\//gm, '');
-  const name = escapeRegExp(field);
+  const name = RegExp.escape(field);
   const forms = [
     String.raw`[{,]\s*${name}\s*(?::|\}|,(?=[^()]*?[}:]))`,
     String.raw`\.${name}\s*(?:\+\+|--|(?:[-+|&?]{1,2})?=(?!=))`,

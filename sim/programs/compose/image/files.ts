@@ -1,7 +1,6 @@
 /** Finds the files of a container in the project, by following COPY lines and mounts backwards. */
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, parse, posix, sep } from 'node:path';
-import escapeRegExp from 'escape-string-regexp';
 import { isFile, isFolder } from '../../../support/io/index.ts';
 import type { Copied } from './dockerfile.ts';
 
@@ -49,5 +48,10 @@ function candidates(copies: readonly Copied[], path: string, mayGuess: boolean):
 
 /** Whether a name matches a pattern with `*`. */
 export function matchesPattern(name: string, pattern: string): boolean {
-  return new RegExp(`^${pattern.split(/\*+/).map(escapeRegExp).join('[^/]*')}$`).test(name);
+  return new RegExp(
+    `^${pattern
+      .split(/\*+/)
+      .map((text) => RegExp.escape(text))
+      .join('[^/]*')}$`,
+  ).test(name);
 }

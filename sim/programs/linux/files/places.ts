@@ -3,7 +3,6 @@ import { existsSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import escapeRegExp from 'escape-string-regexp';
 import { disks, type Disk, type Inode } from '../../machine/index.ts';
 import { hostEntry, type HostEntry } from './host.ts';
 
@@ -111,7 +110,7 @@ export function entryOn(disk: Disk, path: string): HostEntry | null {
 
 /** Replaces a folder wherever a path begins with it: alone, in a list, a flag or a file URL. */
 function moved(text: string, { host, seen }: Moved): string {
-  const forms = [host, pathToFileURL(host).pathname].map(escapeRegExp);
+  const forms = [host, pathToFileURL(host).pathname].map((text) => RegExp.escape(text));
   const start = `(?<=^|[\\s=:,"']|file://)(?:${forms.join('|')})(?=$|[/:,"'])`;
   return text.replaceAll(new RegExp(start, 'g'), seen);
 }

@@ -2,7 +2,6 @@
  * Serves requests from a table of routes. A request that matches no route is reported as misuse.
  */
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
-import escapeRegExp from 'escape-string-regexp';
 import { misused } from '../misuse.ts';
 import { serveHttp } from '../ports.ts';
 import type { HttpSettings } from './options.ts';
@@ -27,7 +26,7 @@ function matcher({ method, host, path }: Route): (request: IncomingMessage) => b
   const isOpen = path.endsWith('*');
   const parts = (isOpen ? path.slice(0, -1) : path)
     .split('/')
-    .map((part) => (part.startsWith(':') ? '[^/]+' : escapeRegExp(part)));
+    .map((part) => (part.startsWith(':') ? '[^/]+' : RegExp.escape(part)));
   const expression = new RegExp(`^${parts.join('/')}${isOpen ? '' : '$'}`);
   return (request) =>
     (method === '*' || method === request.method) &&

@@ -14,8 +14,9 @@ const BAD_PACKET = /invalid|malformed|cannot parse|not supported|not allowed/i;
 export async function start({ port, sessions, directory }: MqttSettings): Promise<Server> {
   const broker = await Aedes.createBroker({
     preConnect(_client, { protocolVersion }, done) {
+      // Aedes speaks it, but the saved sessions have neither its properties nor its expiry.
       if (protocolVersion === 5) unsupported('MQTT 5');
-      done(null, true);
+      done(null, protocolVersion !== 5);
     },
   });
   const { persistence } = broker as unknown as { persistence: Persistence };

@@ -1,5 +1,4 @@
 /** Parses command arguments: numbers by Redis' rules, and options in any order. */
-import escapeRegExp from 'escape-string-regexp';
 import { ReplyError } from './reply.ts';
 
 export const syntaxError = () => new ReplyError('ERR syntax error');
@@ -92,10 +91,10 @@ export function glob(pattern: string): (text: string) => boolean {
   const source = pattern.replace(
     /\\([^])|\[(\^?)((?:\\[^]|[^\]\\])*)\]?|\*+|\?|[^]/g,
     (part, escaped: string | undefined, not: string | undefined, members: string | undefined) => {
-      if (escaped !== undefined) return escapeRegExp(escaped);
+      if (escaped !== undefined) return RegExp.escape(escaped);
       if (members !== undefined) return choice(not === '^', members);
       if (part.startsWith('*')) return '[^]*';
-      return part === '?' ? '[^]' : escapeRegExp(part);
+      return part === '?' ? '[^]' : RegExp.escape(part);
     },
   );
   const expression = new RegExp(`^${source}$`);
@@ -106,10 +105,10 @@ function choice(not: boolean, members: string): string {
   const quoted = members.replace(
     /\\([^])|([^\\])-([^])|[^]/g,
     (part, escaped: string | undefined, from: string | undefined, to: string | undefined) => {
-      if (from === undefined || to === undefined) return escapeRegExp(escaped ?? part);
+      if (from === undefined || to === undefined) return RegExp.escape(escaped ?? part);
       return from < to
-        ? `${escapeRegExp(from)}-${escapeRegExp(to)}`
-        : `${escapeRegExp(to)}-${escapeRegExp(from)}`;
+        ? `${RegExp.escape(from)}-${RegExp.escape(to)}`
+        : `${RegExp.escape(to)}-${RegExp.escape(from)}`;
     },
   );
   if (quoted === '') return not ? '[^]' : '[]';

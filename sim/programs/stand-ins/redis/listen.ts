@@ -26,7 +26,7 @@ function serve(server: Server, socket: Socket): void {
   });
   socket.setNoDelay(true);
   socket.setKeepAlive(true, KEEP_ALIVE_MS);
-  socket.on('data', (chunk) => {
+  socket.on('data', (chunk: Buffer) => {
     if (client.closing) return;
     client.activeAt = server.now();
     requests.add(chunk);

@@ -81,7 +81,7 @@ export class PrimaryLink implements Primary {
       ['PSYNC', '?', '-1'],
     ];
     socket.on('connect', () => socket.write(greeting.map(request).join(''), 'latin1'));
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       if (this.session !== session) return;
       session.heardAt = server.now();
       session.requests.add(chunk);

@@ -1,5 +1,5 @@
 /** Generates keys and signatures from the node's seed, because OpenSSL cannot be seeded. */
-import crypto, { type JsonWebKey, type KeyObject } from 'node:crypto';
+import crypto, { type KeyObject, type webcrypto } from 'node:crypto';
 import { refusal } from '../refusal.ts';
 import { expectInteger, expectType, wrongValue } from '../wrong-argument.ts';
 import { seededBytes, signWithPss } from './padding.ts';
@@ -73,8 +73,11 @@ function drawPrime(bits: number, exponent: bigint): bigint {
   return prime;
 }
 
-function keyOf(kind: JsonWebKey, parts: Readonly<Record<string, Buffer | bigint>>): KeyObject {
-  const key = { ...kind };
+function keyOf(
+  kind: webcrypto.JsonWebKey,
+  parts: Readonly<Record<string, Buffer | bigint>>,
+): KeyObject {
+  const key: Record<string, unknown> = { ...kind };
   for (const [name, part] of Object.entries(parts)) {
     key[name] = (typeof part === 'bigint' ? bytesOf(part) : part).toString('base64url');
   }

@@ -47,7 +47,7 @@ interface Encryption {
 
 export function publicEncrypt(given: Encryption, data: Uint8Array | string): Buffer {
   // Node validates the arguments. Its result is random, and only its length is used.
-  const real = crypto.publicEncrypt(given as never, data as Uint8Array);
+  const real = crypto.publicEncrypt(given as never, data);
   const { padding = RSA_PKCS1_OAEP_PADDING, oaepHash: hash = 'sha1', oaepLabel = '' } = given;
   if (padding === RSA_NO_PADDING) return real;
   const bytesOf = (one: ArrayBufferView | string) =>

@@ -1,5 +1,5 @@
 /** crypto.subtle, built on the synchronous functions of node:crypto. Node's own uses threads. */
-import crypto, { type CipherGCMTypes, type JsonWebKey, type KeyObject } from 'node:crypto';
+import crypto, { type CipherGCMTypes, type KeyObject, type webcrypto } from 'node:crypto';
 import { types } from 'node:util';
 import { promisedWork } from '../modules/thread-pool.ts';
 import { wrongType } from '../wrong-argument.ts';
@@ -105,11 +105,11 @@ function jwkAlgorithm({ name, hash, length }: Algorithm): { alg?: string } {
 
 function imported(
   format: string,
-  data: Bytes | JsonWebKey,
+  data: Bytes | webcrypto.JsonWebKey,
   { name, namedCurve = '' }: Algorithm,
 ): KeyObject {
   if (format === 'jwk') {
-    const key = data as JsonWebKey;
+    const key = data as webcrypto.JsonWebKey;
     if (key.k !== undefined) return crypto.createSecretKey(key.k, 'base64url');
     return (key.d === undefined ? crypto.createPublicKey : crypto.createPrivateKey)({
       key,
@@ -200,7 +200,7 @@ function derive(named: Named, key: KeyObject, bits: number | null = null): Buffe
 const atOnce = {
   digest: (named: Named, data: Bytes) =>
     crypto.createHash(hashOf(named)).update(bufferOf(data)).digest(),
-  importKey: (format: string, data: Bytes | JsonWebKey, ...use: Use) =>
+  importKey: (format: string, data: Bytes | webcrypto.JsonWebKey, ...use: Use) =>
     new CryptoKey(imported(format, data, whole(use[0])), ...use),
   exportKey(format: Format, key: CryptoKey) {
     const object = key.open('export');
@@ -269,7 +269,7 @@ const atOnce = {
     const bytes = crypt('unwrapKey', named, wrapping, data);
     return atOnce.importKey(
       format,
-      format === 'jwk' ? (JSON.parse(String(bytes)) as JsonWebKey) : bytes,
+      format === 'jwk' ? (JSON.parse(String(bytes)) as webcrypto.JsonWebKey) : bytes,
       ...use,
     );
   },

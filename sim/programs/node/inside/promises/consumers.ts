@@ -1,7 +1,7 @@
 /** node:stream/consumers with promises of the realm. */
 import type { Readable } from 'node:stream';
 
-async function bytesOf(source: Readable): Promise<Buffer> {
+async function bytesOf(source: Readable): Promise<Buffer<ArrayBuffer>> {
   const all: Buffer[] = [];
   for await (const chunk of source) all.push(Buffer.from(chunk as string));
   return Buffer.concat(all);

@@ -2,7 +2,6 @@
 import { EventEmitter } from 'node:events';
 import type { Duplex } from 'node:stream';
 import real from 'node:tls';
-import escapeRegExp from 'escape-string-regexp';
 import { expectOptions, normalize } from '../net/arguments.ts';
 import { isListener, NetServer, setUpServer } from '../net/server.ts';
 import type { Socket } from '../net/socket.ts';
@@ -12,7 +11,6 @@ import { coded, expectType, wrongValue } from '../wrong-argument.ts';
 import { defaults, SecureContext } from './certificates.ts';
 import { TLSSocket, type SecureOptions } from './socket.ts';
 
-export type { SecureOptions };
 type Listener = (socket: TLSSocket) => void;
 
 function connect(...given: unknown[]): Socket {
@@ -56,7 +54,10 @@ export function secure(server: EventEmitter, options: SecureOptions): void {
         const message = '"servername" is required parameter for Server.addContext';
         throw coded('ERR_TLS_REQUIRED_SERVER_NAME', message);
       }
-      const pattern = name.split('*').map(escapeRegExp).join('[^.]*');
+      const pattern = name
+        .split('*')
+        .map((text) => RegExp.escape(text))
+        .join('[^.]*');
       const made = context instanceof SecureContext ? context : new SecureContext(context);
       named.push([new RegExp(`^${pattern}$`), made]);
     },

@@ -1,5 +1,4 @@
 /** The grammar of the filter and of `until`: a list of terms that must all hold. */
-import escapeRegExp from 'escape-string-regexp';
 
 export const queryHelp =
   'n5 → n1 · "text" · /regular expression/ · term>2 · at>=3s · n3.role = leader · ' +
@@ -110,7 +109,11 @@ export const unquoted = (text: string): string => text.replace(/^(["'])(.*)\1$/s
 
 /** Finds a text in a row, whatever its case and spaces. `->` stands for the arrow. */
 export function textPattern(text: string, { asWords = false } = {}): RegExp {
-  const wordsOf = (part: string): string => part.split(/\s+/).map(escapeRegExp).join('\\s+');
+  const wordsOf = (part: string): string =>
+    part
+      .split(/\s+/)
+      .map((text) => RegExp.escape(text))
+      .join('\\s+');
   const source = text
     .trim()
     .split(/\s*->\s*/)
