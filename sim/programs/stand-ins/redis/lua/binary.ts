@@ -101,11 +101,11 @@ function imports(module: WebAssembly.Module, machine: () => Machine): WebAssembl
     // A call inside C's setjmp. It catches a longjmp, and rethrows every other error.
     invoke_vii(pointer = 0, first = 0, second = 0) {
       const { call, table } = machine();
-      const stack = call('stackSave');
+      const stack = call('emscripten_stack_get_current');
       try {
         (table.get(pointer) as (first: number, second: number) => void)(first, second);
       } catch (error) {
-        call('stackRestore', stack);
+        call('_emscripten_stack_restore', stack);
         if (error !== longJump) throw error;
         call('setThrew', 1, 0);
       }
@@ -114,10 +114,6 @@ function imports(module: WebAssembly.Module, machine: () => Machine): WebAssembl
     _emscripten_throw_longjmp() {
       // oxlint-disable-next-line typescript/only-throw-error -- the signal is a number
       throw longJump;
-    },
-    emscripten_memcpy_js(target = 0, source = 0, length = 0) {
-      new Uint8Array(machine().memory.buffer).copyWithin(target, source, source + length);
-      return undefined;
     },
     emscripten_resize_heap(size = 0) {
       const { memory } = machine();
