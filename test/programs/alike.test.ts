@@ -30,7 +30,7 @@ async function inNode(): Promise<Lines> {
   const folder = await mkdtemp(join(tmpdir(), 'alike-'));
   try {
     const outfile = join(folder, 'main.mjs');
-    const how = { platform: 'node', format: 'esm', target: 'node20' } as const;
+    const how = { platform: 'node', format: 'esm', target: 'node26' } as const;
     await build({ entryPoints: [main], bundle: true, outfile, ...how });
     const env = { ...process.env, TZ: 'UTC' };
     const { stdout } = await promisify(execFile)(process.execPath, [outfile], { env });

@@ -1,4 +1,4 @@
-/** Each order is that of Node 20 on Linux, with SIGSTOP at 450 ms and SIGCONT a second later. */
+/** Each order is that of Node 26 on Linux, with SIGSTOP at 450 ms and SIGCONT a second later. */
 import { expect } from 'vitest';
 import { slow } from '../helpers/slow.ts';
 import { runPrograms } from './run-programs.ts';

@@ -71,12 +71,12 @@ const unpooledMasks: Plugin = {
   },
 };
 
-/** undici times each `fetch`, for entries that no program gets. Its readings take no time. */
+/** undici times each `fetch` and each idle connection. Its readings take no time. */
 const untimedFetch: Plugin = {
   name: 'untimed fetch',
   setup({ onLoad }) {
-    onLoad({ filter: /undici.lib.web.fetch.util\.js$/ }, ({ path }) => ({
-      contents: readFileSync(path, 'utf8').replace(
+    onLoad({ filter: /undici.lib.(?:web.fetch.util|dispatcher.client-h1)\.js$/ }, ({ path }) => ({
+      contents: readFileSync(path, 'utf8').replaceAll(
         'performance.now()',
         'performance.nodeTiming.duration',
       ),
@@ -95,7 +95,7 @@ export async function buildInside(name: string): Promise<Built> {
     write: false,
     platform: 'node',
     format: 'cjs',
-    target: 'node20',
+    target: 'node26',
     plugins: [own, realClasses, unpooledMasks, untimedFetch],
     inject: name === 'web/streams' ? [pathOf('web/stream-errors')] : [],
     logLevel: 'silent',

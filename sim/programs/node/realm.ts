@@ -30,14 +30,14 @@ binary.push('Uint8ClampedArray', 'Uint16Array', 'Uint32Array', 'Int8Array', 'Int
 binary.push('Int32Array', 'Float32Array', 'Float64Array', 'BigInt64Array', 'BigUint64Array');
 binary.push('TextEncoder', 'TextDecoder', 'URL', 'URLSearchParams', 'atob', 'btoa', 'Buffer');
 binary.push('AbortController', 'AbortSignal', 'EventTarget', 'Event', 'DOMException');
-binary.push('CustomEvent');
+binary.push('CustomEvent', 'Float16Array', 'URLPattern', 'QuotaExceededError');
 /** The host's error classes are used too, so that errors from Node's modules match them. */
 const errors = ['Error', 'TypeError', 'RangeError', 'SyntaxError', 'ReferenceError', 'EvalError'];
 errors.push('URIError', 'AggregateError');
 /** Lookups on a context's global object are slow, so built-ins are passed as parameters too. */
 const language = ['Object', 'Function', 'Array', 'Number', 'Boolean', 'String', 'Symbol'];
 language.push('Promise', 'Map', 'Set', 'WeakMap', 'WeakSet', 'Math', 'JSON', 'Reflect', 'Proxy');
-language.push('BigInt', 'RegExp', 'Intl', 'parseInt');
+language.push('BigInt', 'RegExp', 'Intl', 'Temporal', 'Iterator', 'parseInt');
 language.push('parseFloat', 'isNaN', 'isFinite', 'encodeURIComponent', 'decodeURIComponent');
 language.push('encodeURI', 'decodeURI', 'escape', 'unescape');
 

@@ -4,6 +4,7 @@ import type { Cases } from './case.ts';
 import { clients } from './clients.ts';
 import { http2Cases } from './http2.ts';
 import { keys } from './keys.ts';
+import { language } from './language.ts';
 import { loop } from './loop.ts';
 import { modules } from './modules.ts';
 import { order } from './order.ts';
@@ -22,6 +23,7 @@ export const cases: Cases = {
   ...clients,
   ...http2Cases,
   ...keys,
+  ...language,
   ...loop,
   ...tlsCases,
   ...values,

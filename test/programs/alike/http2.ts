@@ -16,7 +16,7 @@ async function talk(server: Http2Server, work: (session: ClientHttp2Session) => 
   const session = http2.connect(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
   await work(session);
   session.close();
-  await nextEvent(server.close(), 'close');
+  await new Promise((closed) => server.close(closed));
 }
 
 async function tell(stream: ClientHttp2Stream, say: Say): Promise<void> {

@@ -6,11 +6,16 @@ import { expect, test } from 'vitest';
 import { getRealm } from '../../../sim/programs/node/host.ts';
 import { runPrograms } from '../run-programs.ts';
 import { slow } from '../../helpers/slow.ts';
-import { needs } from '../../helpers/needs.ts';
 
 /** Objects whose methods are compared, beside the exports of the modules. */
 const SAMPLES = [
+  'globalThis',
+  'navigator',
   'performance',
+  'new Blob([])',
+  `require('fs').statSync('.')`,
+  `new (require('async_hooks').AsyncLocalStorage)()`,
+  `new (require('dns').Resolver)()`,
   'crypto.subtle',
   'setTimeout(() => {}, 1)',
   'setImmediate(() => {})',
@@ -30,6 +35,8 @@ const UNDOCUMENTED = new Set(
     .split(' ')
     .concat('openStdin', 'Performance', 'runMain', 'sendto'),
 );
+// It is a global only because the real Node reads the program from its standard input.
+UNDOCUMENTED.add('require');
 
 const walk = (subjects: readonly string[]) => `
   const all = [${subjects.map((one) => `[${JSON.stringify(one)}, () => ${one}]`).join()}];
@@ -40,7 +47,8 @@ const walk = (subjects: readonly string[]) => `
     for (; one && Object.getPrototypeOf(one); one = !isModule && Object.getPrototypeOf(one)) {
       for (const name of Object.getOwnPropertyNames(one)) {
         const { value, enumerable } = Object.getOwnPropertyDescriptor(one, name);
-        const isPublic = typeof value === 'function' || (isModule && enumerable);
+        const isClass = subject === 'globalThis' && /^[A-Z]/.test(name);
+        const isPublic = typeof value === 'function' || (isModule && enumerable) || isClass;
         if (/^[a-z]/i.test(name) && (IS_SIMULATED || isPublic)) names.push(name);
       }
     }
@@ -49,11 +57,11 @@ const walk = (subjects: readonly string[]) => `
   process.exit(0);`;
 
 slow('no member of a module is absent', async () => {
-  needs('Node 20, whose API programs see', process.versions.node.startsWith('20.'));
   const { inside } = await getRealm();
   const text = walk([...inside.simulatedNames.map((name) => `require('${name}')`), ...SAMPLES]);
-  const flags = ['--no-warnings', '-e', `const IS_SIMULATED = false; ${text}`];
-  const real = execFileSync(process.execPath, flags, { encoding: 'utf8' }).trim().split('\n');
+  const input = `const IS_SIMULATED = false; ${text}`;
+  const printed = execFileSync(process.execPath, ['--no-warnings'], { input, encoding: 'utf8' });
+  const real = printed.trim().split('\n');
   const { said, violation } = await runPrograms({ one: `const IS_SIMULATED = true; ${text}` });
   expect(violation).toBe(null);
   const parse = (line: string) => JSON.parse(line.replace(/^one: /, '')) as [string, string[]];

@@ -10,9 +10,7 @@ import { runPrograms } from '../run-programs.ts';
 
 test('the constants are those of the real Node', ({ skip }) => {
   skip(process.platform !== 'linux' || process.arch !== 'x64', 'it needs Linux on x64');
-  // Newer versions have dropped these two.
-  const dropped = { EXTENSIONLESS_FORMAT_JAVASCRIPT: 0, EXTENSIONLESS_FORMAT_WASM: 1 };
-  expect({ ...dropped, ...fs.constants }).toMatchObject(linux.FILES);
+  expect(fs.constants).toEqual(linux.FILES);
   const { DLOPEN: dlopen, ERRNO: errno, SIGNALS: signals } = linux;
   expect(os.constants).toMatchObject({ dlopen, errno, signals });
   expect(dns).toMatchObject(linux.LOOKUP_HINTS);

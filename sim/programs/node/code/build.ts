@@ -47,7 +47,7 @@ export const optionsIn = (root: string) =>
     allowOverwrite: true,
     write: false,
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
     logLevel: 'silent',
     // Resolve a package's files as Node does, ignoring the variants for bundlers.
     conditions: ['node'],

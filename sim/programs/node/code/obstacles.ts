@@ -8,7 +8,7 @@ import { packageOf, placeOf, type Folders } from './located.ts';
 
 const IMPORT = /(?:\bfrom|\brequire\s*\(|\bimport\s*\(?)\s*['"]([^'"\n]+)['"]/g;
 const NO_IMPORT = /^\s*(?:\/\/|\/?\*|(?:import|export) type\b)/;
-const MODULES = /^(?:node:)?(child_process|cluster|worker_threads)$|^node:(sqlite)$/;
+const MODULES = /^(?:node:)?(child_process|cluster|worker_threads)$|^node:(sqlite|ffi)$/;
 const SUPPORTED = new Set(['bcrypt', 'argon2', '@node-rs/argon2', '@sentry/profiling-node']);
 const ADD_ON_TOOLS = /^(?:node-gyp-build|bindings|prebuild-install|(?:@mapbox\/)?node-pre-gyp)$/;
 

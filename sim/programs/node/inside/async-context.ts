@@ -10,6 +10,7 @@ import { perProcess } from './overlay.ts';
 import type { Running } from './running.ts';
 import type { Call, Timer } from './timer-queue.ts';
 import { setImmediate } from './timers.ts';
+import { expectType } from './wrong-argument.ts';
 
 /** One simulated process's view of async resources. */
 class Tracker {
@@ -17,9 +18,6 @@ class Tracker {
   readonly ids = new Map<number, number>();
   /** Set once the program reads an async id. */
   isCounting = false;
-  usesCarrier = false;
-  /** The storages that the program has disabled and not used since. */
-  disabled: Set<object> | undefined;
   readonly enabled = new Set<HookCallbacks>();
   readonly topResource = {};
   /** The timers and immediates that hooks see in place of their resources. */
@@ -93,35 +91,36 @@ export function ownHook(hook: (...given: never[]) => unknown): Call {
   return (...given) => (runtime.current === it && it.end === null ? guarded(...given) : undefined);
 }
 
-type Stores = ReadonlyMap<object, unknown>;
+type Stores = Map<object, unknown>;
 
-/**
- * Node notifies every enabled storage of every new promise, and hundreds of simulated processes may
- * be alive. So a single real storage carries the stores of all of them.
- */
+/** One real storage carries all stores, so that `enter` can take them all from the host again. */
 const carrier = new hooks.AsyncLocalStorage<Stores | undefined>();
-let users = 0;
 
-function useCarrier(): void {
-  const known = tracker();
-  if (known.usesCarrier) return;
-  known.usesCarrier = true;
-  users++;
-  running().own.releases.push(() => {
-    if (--users === 0) carrier.disable();
-  });
+interface StorageOptions<Store> {
+  readonly defaultValue?: Store;
+  readonly name?: string;
 }
 
 class AsyncLocalStorage<Store> {
   static readonly bind = hooks.AsyncLocalStorage.bind.bind(hooks.AsyncLocalStorage);
   static readonly snapshot = hooks.AsyncLocalStorage.snapshot.bind(hooks.AsyncLocalStorage);
+  readonly #defaultValue: Store | undefined;
+  readonly #name: string;
 
+  constructor(options: StorageOptions<Store> = {}) {
+    expectType('options', 'object', options);
+    this.#defaultValue = options.defaultValue;
+    this.#name = options.name ?? '';
+  }
+  get name(): string {
+    return this.#name;
+  }
   getStore(): Store | undefined {
-    const isDisabled = disabled()?.has(this) === true;
-    return isDisabled ? undefined : (carrier.getStore()?.get(this) as Store | undefined);
+    const stores = carrier.getStore();
+    return stores?.has(this) === true ? (stores.get(this) as Store) : this.#defaultValue;
   }
   run(store: Store, call: Call, ...given: unknown[]): unknown {
-    const outer = carrier.getStore();
+    const before = this.getStore();
     const inner = withStore(this, store);
     let last: Stores | undefined;
     try {
@@ -134,7 +133,7 @@ class AsyncLocalStorage<Store> {
       });
     } finally {
       // The callback called `enterWith` on another storage, and that must outlast this `run`.
-      if (last !== inner) enter(new Map(last).set(this, outer?.get(this)));
+      if (last !== inner) enter(new Map(last).set(this, before));
     }
   }
   exit(call: Call, ...given: unknown[]): unknown {
@@ -143,22 +142,25 @@ class AsyncLocalStorage<Store> {
   enterWith(store: Store): void {
     enter(withStore(this, store));
   }
+  withScope(store: Store): Disposable & { dispose(): void } {
+    const scope = new DisposableStack();
+    scope.adopt(this.getStore() as Store, (before) => this.enterWith(before));
+    this.enterWith(store);
+    return scope;
+  }
+  /** As in Node, other contexts keep their stores. */
   disable(): void {
-    (tracker().disabled ??= new Set()).add(this);
+    carrier.getStore()?.delete(this);
   }
 }
 
-const disabled = () =>
-  (runtime.current?.own.modules.get('async_hooks') as Tracker | undefined)?.disabled;
-
 function withStore(storage: object, store: unknown): Stores {
-  useCarrier();
-  disabled()?.delete(storage);
+  tracker();
   return new Map(carrier.getStore()).set(storage, store);
 }
 
 function enter(stores: Stores): void {
-  // Outside a bound callback this changes the host's resource, which later ticks share. So undo it.
+  // Outside a bound callback this changes the host's context, which later ticks share. So undo it.
   tracker().unseen(() => running().nextTick(() => carrier.enterWith(undefined), []));
   carrier.enterWith(stores);
 }

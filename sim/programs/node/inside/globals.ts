@@ -5,11 +5,13 @@ import { BroadcastChannel } from './web/broadcast-channel.ts';
 import { simulatedConsole } from './console.ts';
 import { simulatedDate } from './date.ts';
 import { MessageChannel, MessagePort } from './web/message-channel.ts';
-import { CryptoKey, webCrypto } from './crypto/index.ts';
+import { Crypto, CryptoKey, SubtleCrypto, webCrypto } from './crypto/index.ts';
 import { webClient, webStreams } from './modules/web.ts';
+import { locks } from './modules/refused.ts';
 import { overlay } from './overlay.ts';
 import { performance, performanceClasses } from './performance.ts';
 import { simulatedProcess } from './process.ts';
+import { refusal, refusing } from './refusal.ts';
 import type { Running } from './running.ts';
 import { structuredClone } from './structured-clone.ts';
 import { clearImmediate, clearTimeout, setImmediate, setInterval, setTimeout } from './timers.ts';
@@ -70,16 +72,39 @@ function queueMicrotask(call: () => void): void {
   });
 }
 
+class Navigator {
+  readonly userAgent = 'Node.js/26';
+  readonly hardwareConcurrency = 1;
+  readonly language = 'en-US';
+  readonly languages = Object.freeze(['en-US']);
+  readonly platform = 'Linux x86_64';
+  readonly locks = locks;
+}
+
+class Storage {
+  get length(): number {
+    throw refusal('sessionStorage.length is not simulated: use a Map');
+  }
+}
+Object.assign(
+  Storage.prototype,
+  refusing('sessionStorage', 'getItem setItem removeItem clear key', 'use a Map'),
+);
+
 export const globals: Readonly<Record<string, unknown>> = {
   Blob: SimulatedBlob,
   BroadcastChannel,
+  Crypto,
   CryptoKey,
   File: SimulatedFile,
   Date: simulatedDate,
   FinalizationRegistry: SilentRegistry,
   MessageChannel,
   MessagePort,
+  Navigator,
   ...performanceClasses,
+  Storage,
+  SubtleCrypto,
   WeakRef: KeptRef,
   WebAssembly: simulatedWasm,
   clearImmediate,
@@ -87,15 +112,13 @@ export const globals: Readonly<Record<string, unknown>> = {
   clearTimeout,
   console: simulatedConsole,
   crypto: webCrypto,
-  navigator: {
-    userAgent: 'Node.js/20',
-    hardwareConcurrency: 1,
-    language: 'en-US',
-    platform: 'linux',
-  },
+  // As in Node without the flag --localstorage-file.
+  localStorage: undefined,
+  navigator: new Navigator(),
   performance,
   process: simulatedProcess,
   queueMicrotask,
+  sessionStorage: Object.create(Storage.prototype),
   setImmediate,
   setInterval,
   setTimeout,
@@ -109,7 +132,7 @@ ofStreams.push('WritableStreamDefaultController', 'TransformStream', 'ByteLength
 ofStreams.push('TransformStreamDefaultController', 'CountQueuingStrategy', 'TextEncoderStream');
 ofStreams.push('TextDecoderStream', 'CompressionStream', 'DecompressionStream');
 const ofClients = ['fetch', 'Headers', 'Request', 'Response', 'FormData', 'WebSocket'];
-ofClients.push('EventSource', 'CloseEvent', 'MessageEvent');
+ofClients.push('EventSource', 'CloseEvent', 'ErrorEvent', 'MessageEvent');
 
 /** Globals that are loaded on first use, each with its loader. */
 const lazyGlobals: ReadonlyMap<string, () => unknown> = new Map<string, () => unknown>([

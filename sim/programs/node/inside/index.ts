@@ -3,6 +3,7 @@
  */
 import './errors.ts';
 import './date.ts';
+import './temporal.ts';
 import './locale.ts';
 import './bridge.ts';
 import './loop/then.ts';
@@ -11,11 +12,6 @@ import { installMath } from './math/index.ts';
 
 installMath(runtime.context);
 Math.random = () => (runtime.current === null ? 0.5 : runtime.current.random());
-// Node 20 defines these symbols only in its main realm.
-for (const name of ['dispose', 'asyncDispose']) {
-  if (!(name in Symbol))
-    Object.defineProperty(Symbol, name, { value: Symbol.for(`nodejs.${name}`) });
-}
 
 export { getStackWriter, recognizeHostValues, setStackWriter } from './errors.ts';
 export { patchChannels } from './modules/diagnostics.ts';
@@ -34,3 +30,5 @@ export { pollHealth } from './phases/health.ts';
 export { runReplica } from './phases/replica.ts';
 export { ask } from './phases/questions.ts';
 export { deprecate } from './modules/deprecated.ts';
+export { refusedUtilities } from './modules/refused.ts';
+export { toCryptoKey } from './crypto/subtle.ts';

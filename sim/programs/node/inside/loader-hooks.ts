@@ -58,6 +58,16 @@ export function noteHooks(): void {
   }
 }
 
+const TRACERS = ['import-in-the-middle', 'require-in-the-middle', 'dd-trace'];
+
+/** `module.registerHooks` */
+export function registerHooks(): { deregister(): void } {
+  const it = running();
+  it.own.changes++;
+  if (!hasLoaded(it, [...TRACERS, ...COMPILERS])) it.own.ignoredHook ??= 'module.registerHooks';
+  return { deregister() {} };
+}
+
 function hasLoaded({ own, startOptions }: Running, packages: readonly string[]): boolean {
   const shared = startOptions.shared?.keeper?.own.files.keys() ?? [];
   return [...own.files.keys(), ...shared].some((file) => packages.includes(file.package ?? ''));

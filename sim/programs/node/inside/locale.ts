@@ -1,4 +1,5 @@
 /** Fixes the locale to en-US and the time zone to UTC, so that runs do not depend on the host. */
+import { simulatedDate } from './date.ts';
 
 const LANGUAGE = 'en-US';
 type Method = (this: unknown, ...given: unknown[]) => unknown;
@@ -44,7 +45,41 @@ function setDefaults(owner: object, name: string, options?: object): void {
   Object.defineProperty(owner, name, { value: settled[name], writable: true, configurable: true });
 }
 
+/** Without an argument, these methods would format the real time. */
+function formatSimulatedTime(): void {
+  const { prototype } = Intl.DateTimeFormat;
+  const formatToParts = Reflect.get(prototype, 'formatToParts') as Method;
+  // oxlint-disable-next-line typescript/unbound-method -- it is called with its formatter.
+  const formatOf = Object.getOwnPropertyDescriptor(prototype, 'format')?.get as () => Method;
+  Object.defineProperties(prototype, {
+    format: {
+      get(this: unknown): Method {
+        const format = formatOf.call(this);
+        return (date = simulatedDate.now()) => format(date);
+      },
+    },
+    formatToParts: {
+      value(this: unknown, date: unknown = simulatedDate.now()): unknown {
+        return formatToParts.call(this, date);
+      },
+    },
+  });
+}
+
 setIntlDefaults();
+formatSimulatedTime();
+setDefaults(Temporal.Instant.prototype, 'toLocaleString', { timeZone: 'UTC' });
+for (const { prototype } of [
+  Temporal.Duration,
+  Temporal.PlainDate,
+  Temporal.PlainDateTime,
+  Temporal.PlainMonthDay,
+  Temporal.PlainTime,
+  Temporal.PlainYearMonth,
+  Temporal.ZonedDateTime,
+]) {
+  setDefaults(prototype, 'toLocaleString');
+}
 for (const name of ['toLocaleString', 'toLocaleDateString', 'toLocaleTimeString']) {
   setDefaults(Date.prototype, name, { timeZone: 'UTC' });
 }

@@ -94,8 +94,8 @@ function kill(pid: unknown, signal: string | number = 'SIGTERM'): true {
   return true;
 }
 
-function exit(code?: unknown): never {
-  if (code !== undefined && code !== null) own().process.exitCode = code;
+function exit(...given: [code?: unknown]): never {
+  if (given.length > 0) own().process.exitCode = given[0];
   return running().exit(Number(own().process.exitCode ?? 0));
 }
 
@@ -148,20 +148,28 @@ usage.push('unsharedStackSize', 'minorPageFault', 'majorPageFault', 'swappedOut'
 usage.push('fsWrite', 'ipcSent', 'ipcReceived', 'signalsCount', 'voluntaryContextSwitches');
 usage.push('involuntaryContextSwitches');
 
-/** The oldest Node that Schism supports. It is fixed, because packages choose code paths by it. */
-const VERSION = '20.19.0';
+/** The Node that is imitated. It is fixed, because packages choose code paths by it. */
+const VERSION = '26.15.1';
+
+/** `process.ref` and `process.unref`. */
+const calling = (name: 'ref' | 'unref') => (handle: unknown) => {
+  const methods = Object(handle) as Record<PropertyKey, unknown>;
+  const method = methods[Symbol.for(`nodejs.${name}`)] || methods[name];
+  if (typeof method === 'function') method.call(handle);
+};
 
 const common: Record<PropertyKey, unknown> = {
   version: `v${VERSION}`,
   versions: {
     node: VERSION,
-    v8: '11.3.244.8-node.26',
-    uv: '1.46.0',
-    modules: '115',
-    napi: '9',
-    openssl: '3.0.15',
+    v8: '14.6.202.34-node.59',
+    uv: '1.52.1',
+    modules: '147',
+    napi: '10',
+    openssl: '3.5.10',
+    undici: '8.14.1',
   },
-  release: { name: 'node', lts: 'Iron' },
+  release: { name: 'node', lts: 'Lithium' },
   features: {
     inspector: false,
     debug: false,
@@ -173,8 +181,11 @@ const common: Record<PropertyKey, unknown> = {
     tls: true,
     cached_builtins: true,
     require_module: true,
-    // As in Node 22. Plugin loaders check this before they import a .ts file.
-    typescript: 'transform',
+    openssl_is_boringssl: false,
+    dtls: false,
+    quic: false,
+    // Plugin loaders check this before they import a .ts file.
+    typescript: 'strip',
   },
   debugPort: 9229,
   sourceMapsEnabled: true,
@@ -221,6 +232,9 @@ const common: Record<PropertyKey, unknown> = {
     { rss: () => 5e7 },
   ),
   cpuUsage,
+  threadCpuUsage: cpuUsage,
+  ref: calling('ref'),
+  unref: calling('unref'),
   resourceUsage: () => ({ ...Object.fromEntries(usage.map((name) => [name, 0])), maxRSS: 50_000 }),
   constrainedMemory: () => 0,
   availableMemory: () => 1e9,
@@ -233,7 +247,13 @@ const common: Record<PropertyKey, unknown> = {
     throw quietRefusal('process.binding is not simulated: use the modules of Node');
   },
   ...refusing('process', 'dlopen', 'it loads native code'),
-  ...refusing('process', 'assert', 'use node:assert'),
+  ...refusing('process', 'execve', 'it starts another executable'),
+  ...refusing('process', 'addUncaughtExceptionCaptureCallback', 'listen for uncaughtException'),
+  finalization: refusing(
+    'process.finalization',
+    'register registerBeforeExit unregister',
+    'listen for exit',
+  ),
   setUncaughtExceptionCaptureCallback(capture: ((error: unknown) => void) | null) {
     if (capture !== null && typeof capture !== 'function') {
       throw wrongType('fn', 'of type function or null', capture);

@@ -18,8 +18,6 @@ interface Owner {
 /** A callback may have a `bind` property of its own. */
 const { bind } = Function.prototype;
 
-export const DISPOSE: unique symbol = Symbol.for('nodejs.dispose');
-
 /** What setTimeout and setInterval return. */
 export class Timer {
   readonly #owner: Owner;
@@ -101,7 +99,7 @@ export class Timer {
   [Symbol.toPrimitive](): number {
     return this.#owner.timers.numberOf(this);
   }
-  [DISPOSE](): void {
+  [Symbol.dispose](): void {
     this.close();
   }
 }
@@ -260,7 +258,7 @@ export class Immediate {
   hasRef(): boolean {
     return this.keepsAlive && this.call !== null;
   }
-  [DISPOSE](): void {
+  [Symbol.dispose](): void {
     this.call?.release?.();
     this.call = null;
   }

@@ -1,14 +1,24 @@
 /** The functions that set and clear timers, for the program that calls them. */
 import { running } from '../runtime.ts';
 import { emitWarning } from './loop/warnings.ts';
+import { perProcess } from './overlay.ts';
 import { expectFunction } from './wrong-argument.ts';
-import { DISPOSE, Immediate, type Timer, type Call } from './timer-queue.ts';
+import { Immediate, type Timer, type Call } from './timer-queue.ts';
+
+function warnOfDelay(text: string, type: string): void {
+  emitWarning(`${text}\nTimeout duration was set to 1.`, type);
+}
 
 function checkDelay(ms: unknown = 1): number {
   const delay = Number(ms);
   if (delay > 2_147_483_647) {
-    const text = `${delay} does not fit into a 32-bit signed integer.`;
-    emitWarning(`${text}\nTimeout duration was set to 1.`, 'TimeoutOverflowWarning');
+    warnOfDelay(`${delay} does not fit into a 32-bit signed integer.`, 'TimeoutOverflowWarning');
+  } else if (!(delay >= 0)) {
+    const [problem, type] =
+      delay < 0
+        ? ['a negative number', 'TimeoutNegativeWarning']
+        : ['not a number', 'TimeoutNaNWarning'];
+    perProcess(type, () => warnOfDelay(`${delay} is ${problem}.`, type));
   }
   return delay;
 }
@@ -32,5 +42,5 @@ export function clearTimeout(timer: unknown): void {
   running().timers.clear(timer);
 }
 export function clearImmediate(immediate: unknown): void {
-  if (immediate instanceof Immediate) immediate[DISPOSE]();
+  if (immediate instanceof Immediate) immediate[Symbol.dispose]();
 }

@@ -5,6 +5,7 @@
  */
 import { AsyncResource } from 'node:async_hooks';
 import childProcess from 'node:child_process';
+import { KeyObject } from 'node:crypto';
 import dgram from 'node:dgram';
 import dns from 'node:dns';
 import events from 'node:events';
@@ -46,6 +47,12 @@ export function patchHost(
   patchCompression(inside.afterWork);
   patchProcess();
   swap(util, 'deprecate', inside.deprecate as Work);
+  for (const [name, refuse] of Object.entries(inside.refusedUtilities)) {
+    swap(util, name, refuse as Work);
+  }
+  swap(KeyObject.prototype, 'toCryptoKey', function (...given) {
+    return inside.toCryptoKey(this as KeyObject, ...(given as [never, never, never]));
+  });
   blockRealIo();
 }
 
@@ -142,6 +149,11 @@ function patchPromises(ours: Promises): void {
   swap(readable, Symbol.asyncIterator, function () {
     return ours.chunks(this as never);
   });
+  for (const { prototype } of [stream.Readable, stream.Writable]) {
+    swap(prototype, Symbol.asyncDispose, function () {
+      return ours.disposeStream(this as never);
+    });
+  }
   for (const [name, operator] of Object.entries(ours.operators))
     swap(readable, name, operator as Work);
   swap(stream.Readable, 'from', ours.from as Work);
@@ -177,7 +189,7 @@ export function patchCwd(): void {
 /** `path.resolve`, `pathToFileURL` and `parseArgs` read the real `process`. */
 function patchProcess(): void {
   patchCwd();
-  // What Node deprecates depends on its version, and it warns only once per process.
+  // Node warns of each deprecation only once per process, so only the first run would show it.
   wrap(process, 'emitWarning', (real) => (...given) => {
     if (given[1] !== 'DeprecationWarning') real.apply(process, given);
   });
@@ -229,11 +241,9 @@ function patchStacks({ getStackWriter, setStackWriter }: typeof Inside): void {
  */
 function patchCompression(afterWork: (typeof Inside)['afterWork']): void {
   const after = Symbol('after');
-  const makers = ['createDeflate', 'createBrotliCompress', 'createBrotliDecompress'];
-  for (const name of [...makers, 'createZstdCompress', 'createZstdDecompress']) {
-    const make = (zlib as unknown as Record<string, (() => { _handle: object }) | undefined>)[name];
-    if (make === undefined) continue;
-    const native = Object.getPrototypeOf(make()._handle) as Table;
+  const makers = [zlib.createDeflate, zlib.createBrotliCompress, zlib.createBrotliDecompress];
+  for (const make of [...makers, zlib.createZstdCompress, zlib.createZstdDecompress]) {
+    const native = Object.getPrototypeOf(Reflect.get(make(), '_handle')) as Table;
     if (Object.hasOwn(native, after)) continue;
     const { init, write, writeSync } = native as Record<'init' | 'write' | 'writeSync', Work>;
     Object.defineProperty(native, after, { value: undefined, writable: true });

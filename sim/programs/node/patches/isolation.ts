@@ -26,8 +26,8 @@ interface Changes {
   kind: Kind;
 }
 
-/** The defaults of Node 20. Later versions let a writer buffer more. */
-const DEFAULTS: Settings = [16_384, 16, 10];
+/** The defaults of Node on Linux. On Windows a writer buffers less. */
+const DEFAULTS: Settings = [65_536, 16, 10];
 
 const changes = new WeakMap<Running, Changes>();
 const checks = new WeakMap<object, Checks>();

@@ -1,4 +1,4 @@
-/** The constants of Node 20 on Linux on x64, in its order. A test compares them with that Node. */
+/** The constants of Node on Linux on x64, in its order. A test compares them with the real ones. */
 
 type Constants = Readonly<Record<string, number>>;
 
@@ -16,8 +16,6 @@ export const FILES: Constants = {
   UV_DIRENT_SOCKET: 5,
   UV_DIRENT_CHAR: 6,
   UV_DIRENT_BLOCK: 7,
-  EXTENSIONLESS_FORMAT_JAVASCRIPT: 0,
-  EXTENSIONLESS_FORMAT_WASM: 1,
   S_IFMT: 61440,
   S_IFREG: 32768,
   S_IFDIR: 16384,
@@ -29,6 +27,10 @@ export const FILES: Constants = {
   O_CREAT: 64,
   O_EXCL: 128,
   UV_FS_O_FILEMAP: 0,
+  UV_FS_O_TEMPORARY: 0,
+  UV_FS_O_SHORT_LIVED: 0,
+  UV_FS_O_SEQUENTIAL: 0,
+  UV_FS_O_RANDOM: 0,
   O_NOCTTY: 256,
   O_TRUNC: 512,
   O_APPEND: 1024,

@@ -21,16 +21,11 @@ function table(members: object): object {
 
 function linuxFs(): object {
   const constants = table(FILES);
-  const { F_OK, R_OK, W_OK, X_OK } = FILES;
   return {
     ...fs,
     // Only macOS has these.
     lchmod: undefined,
     lchmodSync: undefined,
-    F_OK,
-    R_OK,
-    W_OK,
-    X_OK,
     constants,
     promises: { ...fs.promises, constants },
   };
@@ -50,6 +45,10 @@ function fileURLToPath(address: string | URL, options?: UrlOptions): string {
   return url.fileURLToPath(address, { windows: options?.windows ?? false });
 }
 
+function fileURLToPathBuffer(address: string | URL, options?: UrlOptions): Buffer {
+  return url.fileURLToPathBuffer(address, { windows: options?.windows ?? false });
+}
+
 function pathToFileURL(file: string, options?: UrlOptions): URL {
   const address = url.pathToFileURL(file, { windows: options?.windows ?? false });
   // On Windows, Node doubles the slash of the root even with this option.
@@ -58,11 +57,10 @@ function pathToFileURL(file: string, options?: UrlOptions): URL {
 }
 
 function linuxUrl(): object {
-  // Node 20 lacks this function, and it follows the host's rules.
-  const { fileURLToPathBuffer: _, ...common } = url as Record<string, unknown>;
   return {
-    ...common,
+    ...url,
     fileURLToPath,
+    fileURLToPathBuffer,
     pathToFileURL,
     // Looked up late: `patches/values.ts` replaces them after the realm has loaded this module.
     parse: (...given: Parameters<typeof url.parse>) => url.parse(...given),

@@ -102,13 +102,10 @@ function survey(entries: readonly string[], root: string) {
   }
 }
 
-/** The program would print a warning about our own call of `module.register`. */
-const DEPRECATES_REGISTER = parseInt(process.versions.node) >= 26;
-
 /** The variables and arguments of `node`. Its child processes inherit the variables. */
 export function nodeOptionsFor({ file, args, env, preloads, flags = [], cwd }: Step) {
   const { hasTypeScript, observes, hasModule } = survey([file, ...preloads], cwd);
-  // The hooks need a thread, and each import a round trip to it.
+  // With hooks, Node loads every module in a slower way.
   const hasHooks = hasModule && (hasTypeScript || observes);
   const hooks = pathToFileURL(derivedPath(ownFile('hooks'), 'bundle.mjs')).href;
   const required = (name: string) =>
@@ -117,7 +114,6 @@ export function nodeOptionsFor({ file, args, env, preloads, flags = [], cwd }: S
     required('preload'),
     ...(PROBED.variable in env ? [required('probed')] : []),
     ...(hasHooks ? [`--import=${hooks}`] : []),
-    ...(hasHooks && DEPRECATES_REGISTER ? ['--disable-warning=DEP0205'] : []),
     ...(hasTypeScript ? ['--enable-source-maps'] : []),
   ];
   const loads = preloads.map((path) =>

@@ -9,7 +9,7 @@ import { createECDH, drawPrivateKey, sign, unseeded, type KeyOptions } from './k
 import { publicEncrypt, seededBytes } from './padding.ts';
 import { subtle } from './subtle.ts';
 
-export { CryptoKey } from './subtle.ts';
+export { CryptoKey, SubtleCrypto } from './subtle.ts';
 
 type Callback = (error: unknown, value?: unknown) => void;
 type Work = (...given: unknown[]) => unknown;
@@ -41,8 +41,18 @@ function getRandomValues<View extends ArrayBufferView>(view: View): View {
 
 function randomUUID(options?: crypto.RandomUUIDOptions): string {
   if (options !== undefined) crypto.randomUUID(options);
-  const bytes = fill(Buffer.alloc(16));
-  bytes[6] = ((bytes[6] as number) & 15) | 64;
+  return uuidOf(fill(Buffer.alloc(16)), 4);
+}
+
+function randomUUIDv7(options?: crypto.RandomUUIDOptions): string {
+  if (options !== undefined) crypto.randomUUID(options);
+  const bytes = fill(Buffer.alloc(16), 6);
+  bytes.writeUIntBE(Math.floor(running().now()), 0, 6);
+  return uuidOf(bytes, 7);
+}
+
+function uuidOf(bytes: Buffer, version: number): string {
+  bytes[6] = ((bytes[6] as number) & 15) | (version << 4);
   bytes[8] = ((bytes[8] as number) & 63) | 128;
   const hex = bytes.toString('hex');
   return [
@@ -151,7 +161,12 @@ function createSign(hash: string): crypto.Sign {
   });
 }
 
-export const webCrypto = { getRandomValues, randomUUID, subtle };
+export class Crypto {
+  readonly getRandomValues = getRandomValues;
+  readonly randomUUID = randomUUID;
+  readonly subtle = subtle;
+}
+export const webCrypto = new Crypto();
 
 export const cryptoModule: Record<string, unknown> = {
   ...crypto,
@@ -159,13 +174,13 @@ export const cryptoModule: Record<string, unknown> = {
   subtle,
   getRandomValues,
   randomUUID,
+  randomUUIDv7,
   randomBytes: withOptionalCallback(randomBytes, 1),
   pseudoRandomBytes: withOptionalCallback(randomBytes, 1),
   prng: withOptionalCallback(randomBytes, 1),
   rng: withOptionalCallback(randomBytes, 1),
   fips: 0,
   ...refusing('crypto', 'setEngine setFips', 'it would change the real process'),
-  ...refusing('crypto', 'createCipher createDecipher', 'use createCipheriv and createDecipheriv'),
   randomInt: withOptionalCallback(randomInt, 2),
   randomFillSync: fill,
   randomFill: withCallback(fill as Work),
@@ -178,15 +193,17 @@ export const cryptoModule: Record<string, unknown> = {
   generateKeyPairSync,
   sign: withOptionalCallback(sign as Work, 3),
   verify: withOptionalCallback(crypto.verify as Work, 4),
+  diffieHellman: withOptionalCallback(crypto.diffieHellman as Work, 1),
+  decapsulate: withOptionalCallback(crypto.decapsulate as Work, 2),
 };
-for (const name of ['pbkdf2', 'scrypt', 'hkdf', 'checkPrime']) {
+for (const name of ['pbkdf2', 'scrypt', 'hkdf', 'argon2', 'checkPrime']) {
   cryptoModule[name] = withCallback(
     real[`${name}Sync`] as Work,
     `crypto.${name}`,
     cost.keyDerivation,
   );
 }
-for (const name of ['generatePrime', 'generatePrimeSync']) {
+for (const name of ['generatePrime', 'generatePrimeSync', 'encapsulate']) {
   cryptoModule[name] = () => {
     throw unseeded(`crypto.${name}`);
   };
@@ -198,7 +215,8 @@ for (const name of ['getHashes', 'getCiphers', 'getCurves', 'getCipherInfo']) {
 
 /** Only the holder of a key can make their results, so a Byzantine node must not reuse those. */
 const KEYED = [
-  [cryptoModule, ['createHmac', 'createSign', 'sign', 'createCipheriv', 'privateEncrypt']],
+  [cryptoModule, ['createHmac', 'createMac', 'createSign', 'sign']],
+  [cryptoModule, ['createCipheriv', 'privateEncrypt']],
   [subtle, ['sign', 'encrypt']],
 ] as const;
 for (const [module, names] of KEYED) {

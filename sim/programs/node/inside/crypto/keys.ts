@@ -46,6 +46,9 @@ export const unseeded = (what: string): Error =>
       'use RSA, Ed25519, Ed448, X25519, X448, P-256, P-384, P-521 or secp256k1',
   );
 
+/** The types whose keys and signatures need OpenSSL's own random numbers. */
+const UNSEEDED = /^(?:rsa-pss$|dsa$|ml-|slh-)/;
+
 /** Generates a secret scalar and its public point on a curve. */
 function drawPoint(curve: string | undefined) {
   const found = curves.find(([crv, name]) => crv === curve || name === curve);
@@ -116,7 +119,7 @@ export function drawPrivateKey(type: string, options: KeyOptions = {}): KeyObjec
       { n: p * q, e, d, p, q, dp: d % (p - 1n), dq: d % (q - 1n), qi: inverse(q, p) },
     );
   }
-  if (['rsa-pss', 'dsa', 'dh'].includes(type)) throw unseeded(`a key of the type ${type}`);
+  if (type === 'dh' || UNSEEDED.test(type)) throw unseeded(`a key of the type ${type}`);
   const header = Buffer.from(HEADERS.get(type) ?? '', 'hex');
   if (header.length === 0) throw wrongValue('type', type, 'must be a supported key type');
   const key = Buffer.concat([header, seededBytes(header.at(-1) as number)]);
@@ -143,7 +146,7 @@ export function sign(hash: string | null | undefined, data: Buffer, given: unkno
   const { key: inner = given, dsaEncoding, padding, saltLength } = given as Record<string, unknown>;
   const key = inner instanceof crypto.KeyObject ? inner : crypto.createPrivateKey(given as string);
   const type = key.asymmetricKeyType;
-  if (type === 'rsa-pss' || type === 'dsa')
+  if (UNSEEDED.test(type ?? ''))
     throw unseeded(`a signature by a key of the type ${type}`);
   if (type === 'rsa' && padding === crypto.constants.RSA_PKCS1_PSS_PADDING) {
     return signWithPss(hash ?? 'sha256', data, key, saltLength as number | undefined);

@@ -2,6 +2,7 @@
 import crypto, { type CipherGCMTypes, type KeyObject, type webcrypto } from 'node:crypto';
 import { types } from 'node:util';
 import { promisedWork } from '../modules/thread-pool.ts';
+import { refusal, refusing } from '../refusal.ts';
 import { wrongType } from '../wrong-argument.ts';
 import { bytesOf, drawPrivateKey, sign, type KeyOptions } from './keys.ts';
 import { publicEncrypt, seededBytes } from './padding.ts';
@@ -27,13 +28,17 @@ const NAMES = (
   'SHA-1 SHA-256 SHA-384 SHA-512 HMAC HKDF PBKDF2 AES-GCM AES-CBC AES-CTR AES-KW ECDSA ECDH ' +
   'RSASSA-PKCS1-v1_5 RSA-PSS RSA-OAEP Ed25519 Ed448 X25519 X448'
 ).split(' ');
+/** Node has these too. */
+const REFUSED = /^(?:SHA3-|(?:c|Turbo)SHAKE|KT\d|KMAC|AES-OCB|ChaCha20|Argon2|ML-?(?:DSA|KEM))/i;
+const USE_CRYPTO = 'use the functions of node:crypto';
 const unrecognized = () => new DOMException('Unrecognized algorithm name', 'NotSupportedError');
 
 function whole(named: Named): Algorithm {
   const given = typeof named === 'string' ? { name: named } : named;
   const name = NAMES.find((one) => one.toUpperCase() === given?.name?.toUpperCase());
-  if (name === undefined) throw unrecognized();
-  return { ...given, name };
+  if (name !== undefined) return { ...given, name };
+  if (!REFUSED.test(given?.name)) throw unrecognized();
+  throw refusal(`the algorithm ${given.name} of crypto.subtle is not simulated: ${USE_CRYPTO}`);
 }
 const hashOf = (named: Named = '') => whole(named).name.replace('-', '');
 function bufferOf(bytes: Bytes = Buffer.alloc(0)): Buffer {
@@ -89,6 +94,10 @@ export class CryptoKey {
     throw new DOMException(`Unable to use this key to ${usage}`, 'InvalidAccessError');
   }
 }
+
+/** `KeyObject.prototype.toCryptoKey` */
+export const toCryptoKey = (object: KeyObject, ...use: Use): CryptoKey =>
+  new CryptoKey(object, ...use);
 
 const isSecret = (name: string) => /^(?:HMAC|AES|PBKDF2|HKDF)/.test(name);
 const bitsOf = ({ length, hash }: Algorithm) =>
@@ -275,7 +284,14 @@ const atOnce = {
   },
 };
 
-export const subtle: Record<string, unknown> = {};
+export class SubtleCrypto {
+  [method: string]: unknown;
+  static readonly supports = refusing('SubtleCrypto', 'supports', USE_CRYPTO)['supports'];
+}
+const WITH_KEMS = 'encapsulateBits encapsulateKey decapsulateBits decapsulateKey getPublicKey';
+Object.assign(SubtleCrypto.prototype, refusing('crypto.subtle', WITH_KEMS, USE_CRYPTO));
+
+export const subtle = new SubtleCrypto();
 for (const [name, work] of Object.entries(atOnce)) {
   subtle[name] = (...given: unknown[]) =>
     promisedWork(`crypto.subtle.${name}`, () => {

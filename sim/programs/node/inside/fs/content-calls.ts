@@ -3,7 +3,7 @@
 import { boolean, buffersOf, dataOf, descriptorOf, flagsOf, integer, modeOf } from './arguments.ts';
 import { optionsOf, pathOf, positionOf, readTransfer, writeTransfer } from './arguments.ts';
 import type { Transfer } from './arguments.ts';
-import { checkSignal, warnOnce } from './errors.ts';
+import { checkSignal } from './errors.ts';
 import * as files from './files.ts';
 import type { Steps } from './steps.ts';
 
@@ -145,12 +145,8 @@ export const contentCalls = {
   ftruncate,
   *truncate(target: unknown, length: unknown = 0): Steps {
     lengthOf(length);
-    if (typeof target === 'number') {
-      const text = 'Using fs.truncate with a file descriptor is deprecated.';
-      warnOnce(`${text} Please use fs.ftruncate with a file descriptor instead.`, 'DEP0081');
-    }
     const open = (path: string) => files.open(path, flagsOf('r+', 'r+'), 0);
-    yield* withFile(target, open, (descriptor) => ftruncate(descriptor, length));
+    yield* withFile(pathOf(target), open, (descriptor) => ftruncate(descriptor, length));
   },
   *fsync(given: unknown): Steps {
     yield { sync: descriptorOf(given), syscall: 'fsync' };

@@ -45,10 +45,10 @@ export class Dir {
   [Symbol.asyncIterator](): AsyncGenerator<Dirent> {
     return this.entries();
   }
-  [Symbol.for('nodejs.dispose')](): void {
+  [Symbol.dispose](): void {
     this.left = null;
   }
-  async [Symbol.for('nodejs.asyncDispose')](): Promise<void> {
+  async [Symbol.asyncDispose](): Promise<void> {
     if (this.left !== null) await this.close();
   }
 

@@ -58,9 +58,9 @@ export function systemError(
   return nodeError(code, message, more);
 }
 
-/** Emits a warning once per process. A warning with a code is a deprecation. */
-export function warnOnce(message: string, code?: string): void {
-  perProcess(message, () => emitWarning(message, code && 'DeprecationWarning', code));
+/** Emits a warning once per process. */
+export function warnOnce(message: string): void {
+  perProcess(message, () => emitWarning(message));
 }
 
 export function checkSignal(signal: AbortSignal | undefined): void {

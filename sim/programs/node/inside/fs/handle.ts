@@ -136,7 +136,7 @@ export class FileHandle extends EventEmitter {
       },
     });
   }
-  [Symbol.for('nodejs.asyncDispose')](): Promise<void> {
+  [Symbol.asyncDispose](): Promise<void> {
     return this.close();
   }
 

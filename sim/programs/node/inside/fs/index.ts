@@ -24,7 +24,20 @@ import { watch, watchChanges } from './watch.ts';
 
 type Work = (...given: unknown[]) => unknown;
 
-const calls = { ...contentCalls, ...nameCalls, ...attributeCalls, ...copyCalls, opendir };
+/** Adds the option `throwIfNoEntry`, which `lstat` has only in its synchronous form. */
+const orUndefined = (call: Call): Call =>
+  function* (path, options) {
+    try {
+      return yield* call(path, options);
+    } catch (error) {
+      const isMissing = ['ENOENT', 'ENOTDIR'].includes((error as { code: string }).code);
+      if (isMissing && (options as Options | undefined)?.['throwIfNoEntry'] === false) return;
+      throw error;
+    }
+  };
+
+const stat = orUndefined(attributeCalls.stat);
+const calls = { ...contentCalls, ...nameCalls, ...attributeCalls, ...copyCalls, opendir, stat };
 
 /** Copies Node's members. Each function throws "not simulated" unless it is replaced below. */
 function refusing(real: object, prefix: string): Record<string, unknown> {
@@ -71,7 +84,6 @@ Object.assign(fsPromises, {
       nodeError('ERR_METHOD_NOT_IMPLEMENTED', 'The lchmod() method is not implemented'),
     ),
   realpath: withPromise('realpath', nativeRealpath),
-  truncate: withPromise('truncate', byPath(calls.truncate)),
   watch: watchChanges,
   readFile: orHandle('readFile', calls.readFile),
   writeFile: orHandle('writeFile', wholeFileWriter('w', true)),
@@ -100,19 +112,6 @@ function counting(name: 'read' | 'readv' | 'write' | 'writev', count: string): W
   return Object.assign(named(name, work), { [promisify.custom]: named(name, promised) });
 }
 
-/** Only the synchronous forms support `throwIfNoEntry`. */
-const orUndefined =
-  (call: Call): Work =>
-  (path, options) => {
-    try {
-      return synchronous(call)(path, options);
-    } catch (error) {
-      const isMissing = ['ENOENT', 'ENOTDIR'].includes((error as { code: string }).code);
-      if (isMissing && (options as Options | undefined)?.['throwIfNoEntry'] === false) return;
-      throw error;
-    }
-  };
-
 function existsLater(path: unknown, callback: unknown): void {
   const done = callback as Work;
   expectFunction('cb', callback);
@@ -139,7 +138,7 @@ export const fsModule: Record<string, unknown> = Object.assign(common, {
     [promisify.custom]: named('exists', withPromise('exists', exists)),
   }),
   existsSync: synchronous(exists),
-  lstatSync: orUndefined(calls.lstat),
+  lstatSync: synchronous(orUndefined(calls.lstat)),
   openAsBlob(path: unknown, options: Options = {}) {
     expectType('options', 'object', options);
     const bytes = synchronous(calls.readFile)(pathOf(path)) as Buffer;
@@ -149,7 +148,6 @@ export const fsModule: Record<string, unknown> = Object.assign(common, {
   _toUnixTimestamp: (time: unknown) => timeOf(time) / 1000,
   read: counting('read', 'bytesRead'),
   readv: counting('readv', 'bytesRead'),
-  statSync: orUndefined(calls.stat),
   unwatchFile,
   watch,
   watchFile,

@@ -2,9 +2,9 @@
 import { posix } from 'node:path';
 import type { Inode } from '../../../machine/disk/disk.ts';
 import { running } from '../../runtime.ts';
-import { expectType } from '../wrong-argument.ts';
+import { expectType, wrongValue } from '../wrong-argument.ts';
 import { boolean, encoded, integer, modeOf, optionsOf, pathOf, type Options } from './arguments.ts';
-import { fileError, nodeError, systemError, warnOnce, withBothPaths } from './errors.ts';
+import { fileError, systemError, warnOnce, withBothPaths } from './errors.ts';
 import { Dirent, direntTypes } from './stats.ts';
 import type { Steps } from './steps.ts';
 import { reach } from './failpoints.ts';
@@ -187,9 +187,8 @@ export const nameCalls = {
   },
   *symlink(to: unknown, given: unknown, type: unknown): Steps {
     const [target, path] = [pathOf(to, 'target'), pathOf(given)];
-    if (typeof type === 'string' && !['dir', 'file', 'junction'].includes(type)) {
-      const kinds = 'Symlink type must be one of "dir", "file", or "junction"';
-      throw nodeError('ERR_FS_INVALID_SYMLINK_TYPE', `${kinds}. Received "${type}"`);
+    if (![undefined, null, 'dir', 'file', 'junction'].includes(type as string)) {
+      throw wrongValue('type', type, "must be one of: 'dir', 'file', 'junction', null, undefined");
     }
     yield 'symlink';
     makeLink(target, path);
@@ -215,14 +214,13 @@ export const nameCalls = {
     unlink(path);
   },
   *rmdir(given: unknown, how: unknown): Steps {
-    const [path, { recursive }] = [pathOf(given), removalOptions(how)];
-    if (recursive) {
-      const text = 'In future versions of Node.js, fs.rmdir(path, { recursive: true }) will be';
-      warnOnce(`${text} removed. Use fs.rm(path, { recursive: true }) instead`, 'DEP0147');
+    const [path, { recursive }] = [pathOf(given), Object(how) as Options];
+    if (recursive !== undefined) {
+      throw wrongValue('options.recursive', recursive, 'is no longer supported');
     }
+    if (how !== undefined) expectType('options', 'object', how);
     yield 'rmdir';
-    if (recursive && find(path, 'lstat', false).inode.kind === 'directory') yield* removeTree(path);
-    else removeDirectory(path);
+    removeDirectory(path);
   },
   *rm(given: unknown, how: unknown): Steps {
     const [path, { recursive, force }] = [pathOf(given), removalOptions(how)];

@@ -24,15 +24,16 @@ const FIELDS = ['dev', 'mode', 'nlink', 'uid', 'gid', 'rdev', 'blksize', 'ino', 
 const TIMES = ['atime', 'mtime', 'ctime', 'birthtime'];
 type Fields = Record<string, unknown>;
 
+const nanosecondsOf = (ms: number): bigint => BigInt(Math.round(ms * 1000)) * 1000n;
+
 function fill(stats: Fields, values: readonly number[], isBigint: boolean): Fields {
   const number = (value?: number) => (isBigint ? BigInt(Math.floor(value ?? 0)) : value);
   const times = values.slice(FIELDS.length);
   FIELDS.forEach((name, i) => (stats[name] = number(values[i])));
   TIMES.forEach((name, i) => (stats[`${name}Ms`] = number(times[i])));
   if (isBigint) {
-    times.forEach((ms, i) => (stats[`${TIMES[i]}Ns`] = BigInt(Math.round(ms * 1000)) * 1000n));
+    times.forEach((ms, i) => (stats[`${TIMES[i]}Ns`] = nanosecondsOf(ms)));
   }
-  TIMES.forEach((name, i) => (stats[name] = new Date(Math.round(times[i] ?? NaN))));
   return stats;
 }
 
@@ -43,17 +44,37 @@ export function Stats(this: Fields, ...values: number[]): void {
 }
 function BigIntStats(): void {}
 
+/** As in Node, the time becomes a field when it is first read. */
+function defineTime(prototype: object, name: string, make: (stats: Fields) => unknown): void {
+  function set(this: Fields, value: unknown): void {
+    const how = { value, writable: true, enumerable: true, configurable: true };
+    Object.defineProperty(this, name, how);
+  }
+  function get(this: Fields): unknown {
+    set.call(this, make(this));
+    return this[name];
+  }
+  Object.defineProperty(prototype, name, { get, set, enumerable: true, configurable: true });
+}
+
+for (const name of TIMES) {
+  const msOf = (stats: Fields) => Number(stats[`${name}Ms`]);
+  const nsOf = (stats: Fields) => (stats[`${name}Ns`] ?? nanosecondsOf(msOf(stats))) as bigint;
+  for (const { prototype } of [Stats, BigIntStats]) {
+    defineTime(prototype as object, name, (stats) => new Date(Math.round(msOf(stats))));
+    defineTime(prototype as object, `${name}Instant`, (stats) => new Temporal.Instant(nsOf(stats)));
+  }
+}
+
 const TYPE = Symbol('type');
 
 export class Dirent {
   readonly name: string | Buffer;
   readonly parentPath: string;
-  readonly path: string;
   readonly [TYPE]: number;
   constructor(name: string | Buffer, type: number, parent: string) {
     this.name = name;
     this.parentPath = parent;
-    this.path = parent;
     this[TYPE] = type;
   }
 }

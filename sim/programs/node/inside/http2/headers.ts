@@ -16,7 +16,18 @@ const SINGLE = new RegExp(
     'user-agent)$',
 );
 
+/** `[name, value, name, value]`, in which a name may occur again. */
+function fromRaw(raw: readonly unknown[]): Record<string, unknown> {
+  const headers = Object.create(null) as Record<string, unknown>;
+  for (let i = 0; i < raw.length; i += 2) {
+    const name = String(raw[i]);
+    headers[name] = name in headers ? [headers[name], raw[i + 1]].flat() : raw[i + 1];
+  }
+  return headers;
+}
+
 export function copyOf(headers: Headers | undefined): Record<string, unknown> {
+  if (Array.isArray(headers)) return fromRaw(headers);
   if (headers !== undefined) expectType('headers', 'object', headers);
   return Object.assign(Object.create(null) as Record<string, unknown>, headers);
 }

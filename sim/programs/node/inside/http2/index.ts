@@ -5,7 +5,7 @@ import { promisify } from 'node:util';
 import { httpModule } from '../modules/http.ts';
 import { secure, tls } from '../tls/index.ts';
 import { net, type Socket } from '../net/index.ts';
-import { NetServer } from '../net/server.ts';
+import { listenerMethods, NetServer } from '../net/server.ts';
 import { expectOptions } from '../net/arguments.ts';
 import { expectFunction, expectType } from '../wrong-argument.ts';
 import { failure, mayBePreface } from './frames.ts';
@@ -31,6 +31,7 @@ class Server extends NetServer {
   timeout = 0;
   private settings: object;
   private readonly options: Options;
+  private readonly sessions = new Set<Session>();
 
   constructor(isSecure: boolean, options: Options, listener?: Listener) {
     super(options as object);
@@ -51,6 +52,10 @@ class Server extends NetServer {
     if (callback !== undefined) expectFunction('callback', callback);
     this.timeout = ms;
     return callback === undefined ? this : this.on('timeout', callback);
+  }
+  close(callback?: Listener): void {
+    Reflect.apply(listenerMethods['close']?.value as Listener, this, [callback]);
+    for (const session of this.sessions) session.close();
   }
   updateSettings(settings: object): void {
     http2.getPackedSettings(settings);
@@ -74,6 +79,8 @@ class Server extends NetServer {
       new Session(socket, null, { ...this.options, settings: this.settings }),
       { server: this },
     );
+    this.sessions.add(session);
+    session.once('close', () => this.sessions.delete(session));
     session.on('error', (error) => this.emit('sessionError', error, session));
     session.setTimeout(this.timeout, () => {
       if (!this.emit('timeout', session)) session.destroy();

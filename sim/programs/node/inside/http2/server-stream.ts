@@ -41,9 +41,10 @@ export class ServerHttp2Stream extends Http2Stream {
   respond(given?: Headers, options: Sending = {}): void {
     this.expectUnanswered();
     expectType('options', 'object', options);
-    const status = Number(given?.[':status']) | 0 || 200;
+    const own = copyOf(given);
+    const status = Number(own[':status']) | 0 || 200;
     const date = options.sendDate !== false && { date: new Date().toUTCString() };
-    const headers = Object.assign(copyOf({ ':status': status, ...date }), copyOf(given));
+    const headers = Object.assign(copyOf({ ':status': status, ...date }), own);
     headers[':status'] = status;
     expectStatus(status, true);
     const hasBody = !WITHOUT_BODY.includes(status) && !this.headRequest;

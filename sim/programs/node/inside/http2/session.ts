@@ -23,6 +23,7 @@ export interface SessionOptions {
   readonly maxOutstandingPings?: number;
 }
 const WINDOW = 65_535;
+const invalidSession = () => failure('INVALID_SESSION', 'The session has been destroyed');
 
 export class Session extends EventEmitter {
   readonly isServer: boolean;
@@ -105,8 +106,6 @@ export class Session extends EventEmitter {
   }
 
   request(given?: Headers, options: Sending = {}): Stream {
-    this.expectAlive();
-    if (this.closed) throw goneAway();
     const { host, protocol } = this.target as URL;
     const headers = requestHeaders(given, host, protocol.slice(0, -1));
     expectType('options', 'object', options);
@@ -117,6 +116,11 @@ export class Session extends EventEmitter {
     const endStream = options.endStream ?? ['GET', 'HEAD', 'DELETE'].includes(method);
     stream.headRequest = method === 'HEAD';
     stream.held = [];
+    if (this.destroyed || this.closed) {
+      const error = this.destroyed ? invalidSession() : goneAway();
+      process.nextTick(() => stream.destroy(error));
+      return stream;
+    }
     stream.sendHeaders(headers, fields, { ...options, endStream });
     this.startStreams();
     return options.signal === undefined ? stream : addAbortSignal(options.signal, stream);
@@ -205,7 +209,7 @@ export class Session extends EventEmitter {
     this.windowSize = size;
   }
   private expectAlive(): void {
-    if (this.destroyed) throw failure('INVALID_SESSION', 'The session has been destroyed');
+    if (this.destroyed) throw invalidSession();
   }
   ref(): void {
     this.transport.ref();

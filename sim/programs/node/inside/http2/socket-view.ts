@@ -13,6 +13,27 @@ function findSocketKey(): PropertyKey {
 }
 export const SOCKET = findSocketKey();
 
+/** Finds a private symbol under which Node's request class looks into its stream. */
+function findStreamKey(description: string): symbol {
+  const keys = new Set<string | symbol>();
+  const stream = new Proxy(new PassThrough(), {
+    get: (target, key): unknown => (keys.add(key), Reflect.get(target, key)),
+  });
+  const request = new Http2ServerRequest(stream as never, {}, {}, []);
+  try {
+    stream.emit('end');
+    request.emit('close');
+  } catch {
+    // It has called a method that this stream lacks.
+  }
+  const found = [...keys].find((key) => typeof key === 'symbol' && key.description === description);
+  return (found ?? Symbol(description)) as symbol;
+}
+/** A method that opens the window of flow control. */
+export const CONSUME = findStreamKey('consumeInbound');
+/** If it is true, the request is destroyed and emits no `end`. */
+export const INCOMPLETE = findStreamKey('incomplete');
+
 const FORBIDDEN =
   /^(?:destroy|emit|end|pause|read|resume|write|set(?:Encoding|KeepAlive|NoDelay))$/;
 const OF_SESSION = /^(?:setTimeout|ref|unref)$/;

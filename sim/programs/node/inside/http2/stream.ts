@@ -2,12 +2,12 @@
 import { constants } from 'node:http2';
 import { Duplex } from 'node:stream';
 import { expectTimeout } from '../net/arguments.ts';
-import { refusing } from '../refusal.ts';
 import { clearTimeout, setTimeout } from '../timers.ts';
 import type { Timer } from '../timer-queue.ts';
 import { expectFunction, expectInteger } from '../wrong-argument.ts';
 import { failure, type Field, type Frame, type Headers } from './frames.ts';
 import { copyOf, fieldsOf, headersOf } from './headers.ts';
+import { CONSUME, INCOMPLETE } from './socket-view.ts';
 
 /** The part of a session that a stream uses. */
 export interface Owner {
@@ -134,6 +134,9 @@ export abstract class Http2Stream extends Duplex {
     this.markClosed(code);
   }
 
+  /** As in Node, it has no effect. */
+  priority(): void {}
+
   protected expectOpen(): void {
     if (this.isClosed) throw failure('INVALID_STREAM', 'The stream has been destroyed');
   }
@@ -192,6 +195,8 @@ export abstract class Http2Stream extends Duplex {
       this.aborted = true;
       this.emit('aborted');
     }
+    const isCut = code !== NGHTTP2_NO_ERROR || this.destroyed;
+    if (isCut && !this.hasGotAll) Reflect.set(this, INCOMPLETE, true);
     this.push(null);
     if (code === NGHTTP2_NO_ERROR && !this.readableEnded && !this.errored) {
       this.once('end', () => this.destroy());
@@ -226,10 +231,8 @@ export abstract class Http2Stream extends Duplex {
     done(error);
   }
 }
-Object.assign(
-  Http2Stream.prototype,
-  refusing('Http2Stream', 'priority', 'there are no such frames'),
-);
+// There is no flow control.
+Reflect.set(Http2Stream.prototype, CONSUME, () => {});
 
 export class ClientHttp2Stream extends Http2Stream {
   protected onHeaders(...args: [Headers, number, string[]]): void {

@@ -213,7 +213,7 @@ class Socket extends EventEmitter {
     process.nextTick(() => this.emit('close'));
     return this;
   }
-  [Symbol.for('nodejs.asyncDispose')](): Promise<unknown> {
+  [Symbol.asyncDispose](): Promise<unknown> {
     return new Promise((resolve) => (this.isClosed ? resolve(undefined) : this.close(resolve)));
   }
   address(): Place {
@@ -289,6 +289,11 @@ const MULTICAST =
   'addMembership dropMembership addSourceSpecificMembership dropSourceSpecificMembership ' +
   'setMulticastInterface';
 Object.assign(Socket.prototype, refusing('dgram.Socket', MULTICAST, `multicast; ${BY_NAME}`));
+
+Object.assign(
+  Socket.prototype,
+  refusing('dgram.Socket', 'bindSync connectSync', 'use bind and connect'),
+);
 
 /** A datagram for a port on which no socket listens is lost. */
 export function receiveDatagram(from: NodeId, datagram: Datagram): void {

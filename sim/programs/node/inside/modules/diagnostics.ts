@@ -9,7 +9,7 @@ import { perProcess } from '../overlay.ts';
 import { expectFunction } from '../wrong-argument.ts';
 
 interface Store {
-  run(value: unknown, call: () => unknown): unknown;
+  withScope(value: unknown): Disposable;
 }
 
 /** What one process has attached to one channel. */
@@ -22,11 +22,19 @@ const KEY = 'channels';
 const findAttached = (channel: unknown) =>
   (running().own.modules.get(KEY) as Map<unknown, Attached> | undefined)?.get(channel);
 
+function enterAll(stores: Iterable<[Store, Work]>, data: unknown): Disposable {
+  using scopes = new DisposableStack();
+  for (const [store, transform] of stores) scopes.use(store.withScope(transform(data)));
+  return scopes.move();
+}
+
 function patchActive(prototype: object): void {
-  const { subscribe, unsubscribe } = prototype as Record<'subscribe' | 'unsubscribe', Work>;
-  /** One real subscription serves all listeners of a process, and is removed when it ends. */
+  type Methods = Record<'subscribe' | 'unsubscribe' | 'bindStore' | 'unbindStore', Work>;
+  const { subscribe, unsubscribe, bindStore, unbindStore } = prototype as Methods;
+  /** One real subscription and one real store serve a process, and are removed when it ends. */
   const attach = (channel: unknown): Attached => {
-    const { own } = running();
+    const it = running();
+    const { own } = it;
     own.changes++;
     const known = findAttached(channel);
     if (known !== undefined) return known;
@@ -35,8 +43,15 @@ function patchActive(prototype: object): void {
     const relay = ownHook((...given: unknown[]) => {
       for (const listener of attached.listeners.slice()) listener(...given);
     });
+    const store: Store = {
+      withScope: (data) => enterAll(runtime.current === it ? attached.stores : [], data),
+    };
     subscribe.call(channel, relay);
-    own.releases.push(() => unsubscribe.call(channel, relay));
+    bindStore.call(channel, store);
+    own.releases.push(() => {
+      unbindStore.call(channel, store);
+      unsubscribe.call(channel, relay);
+    });
     return attached;
   };
   swap(prototype, 'subscribe', function (listener) {
@@ -53,17 +68,6 @@ function patchActive(prototype: object): void {
   });
   swap(prototype, 'unbindStore', function (store) {
     return findAttached(this)?.stores.delete(store as Store) ?? false;
-  });
-  swap(prototype, 'runStores', function (data, call, self, ...given) {
-    let run = () => {
-      (this as Channel).publish(data);
-      return (call as Work).apply(self, given);
-    };
-    for (const [store, transform] of findAttached(this)?.stores ?? []) {
-      const inner = run;
-      run = () => store.run(transform(data), inner);
-    }
-    return run();
   });
   Object.defineProperty(prototype, 'hasSubscribers', {
     configurable: true,
@@ -95,7 +99,11 @@ function tracePromise(
   };
   return start.runStores(context, () => {
     try {
-      return Promise.resolve(call.apply(self, given))
+      const returned = call.apply(self, given) as Partial<Promise<unknown>> | undefined;
+      if (typeof returned?.then !== 'function') {
+        return Object.assign(context, { result: returned }).result;
+      }
+      return Promise.resolve(returned)
         .then((result) => Object.assign(context, { result }).result, fail)
         .finally(() => [asyncStart, asyncEnd].forEach((one) => one.publish(context)));
     } catch (error) {

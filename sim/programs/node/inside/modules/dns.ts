@@ -46,14 +46,15 @@ function nameOf(address: string, syscall: string): string {
   return name;
 }
 
+function expectHostname(name: unknown): void {
+  if (!name) throw wrongValue('hostname', name, 'must be a non-empty string');
+}
+
 /** The functions that use the system's resolver. A `Resolver` object does not have them. */
 const lookups: Record<string, Query> = {
   lookup(name, given?: Options | number | null) {
     const options: Options = typeof given === 'number' ? { family: given } : (given ?? {});
-    if (!name)
-      return options.all === true
-        ? []
-        : { address: null, family: familyNumber(options.family) || 4 };
+    expectHostname(name);
     const found = addressesOf(name, familyNumber(options.family));
     if (!Array.isArray(found)) throw found as Error;
     const all = found.map((address: string) => ({ address, family: isIP(address) }));
@@ -78,7 +79,7 @@ const queries: Record<string, Query> = {
     return [nameOf(address, 'getHostByAddr')];
   },
 };
-const RECORDS = 'Aaaa Any Caa Cname Mx Naptr Ns Ptr Soa Srv Txt'.split(' ');
+const RECORDS = 'Aaaa Any Caa Cname Mx Naptr Ns Ptr Soa Srv Tlsa Txt'.split(' ');
 for (const record of RECORDS) {
   queries[`resolve${record === 'Aaaa' ? 6 : record}`] = (name) => [query(name, record)];
 }
@@ -125,10 +126,12 @@ const withPromise = (ask: Query) => (name: string, options?: never) =>
 
 type Answer = (name: string, options?: never) => Promise<object>;
 
-function withCallback(promised: Answer): unknown {
+function withCallback(promised: Answer, method: string): unknown {
   function call(this: unknown, name: string, ...rest: unknown[]): void {
     const callback = rest.pop() as Callback;
     expectType('callback', 'function', callback);
+    // The promise form rejects instead.
+    if (method === 'lookup') expectHostname(name);
     promised.call(this, name, rest[0] as never).then(
       (all) =>
         process.nextTick(callback, null, ...(Array.isArray(all) ? [all] : Object.values(all))),
@@ -161,9 +164,9 @@ function checkedServers(servers: readonly string[]): string[] {
   return [...real.getServers()];
 }
 
-function moduleOf(form: (answer: Answer) => unknown): object {
+function moduleOf(form: (answer: Answer, method: string) => unknown): object {
   const callsOf = (all: Record<string, Query>) =>
-    Object.fromEntries(Object.entries(all).map(([call, ask]) => [call, form(answerTo(call, ask))]));
+    Object.fromEntries(Object.entries(all).map(([call, ask]) => [call, form(answerTo(call, ask), call)]));
   class Resolver {
     cancels = 0;
     private servers = settings().servers;

@@ -42,6 +42,7 @@ export function monitorEventLoopDelay(options: { readonly resolution?: number } 
     percentileBigInt: (rank: number) => BigInt(percentile(rank)),
     enable: () => switchTo(true),
     disable: () => switchTo(false),
+    [Symbol.dispose]: () => void switchTo(false),
     reset() {
       earlier = 0;
       if (since !== null) since = running().uptime();

@@ -8,10 +8,13 @@ import { listenerMethods, makeListener, net } from '../net/index.ts';
 import type { Server as Listening, Socket } from '../net/index.ts';
 import { keepConstructors } from '../constructors.ts';
 import { overlay } from '../overlay.ts';
+import { refusal } from '../refusal.ts';
 import { secure, tls } from '../tls/index.ts';
 import { expectType } from '../wrong-argument.ts';
 import { orderIdleConnections } from './idle-connections.ts';
+import { withReplaced } from './members.ts';
 import { watchSlowRequests } from './slow-requests.ts';
+import { webClient } from './web.ts';
 
 type Kind = 'http:' | 'https:';
 interface Internals {
@@ -50,13 +53,26 @@ Object.assign(ServerResponse.prototype as object, {
   },
 });
 
+/** Node would connect to the proxy with its own sockets. */
+function refuseProxy(name: string, env: unknown): void {
+  const variables = Object.entries(Object(env) as object);
+  if (!variables.some(([key, value]) => /^https?_proxy$/i.test(key) && value)) return;
+  throw refusal(`${name} is not simulated: use an agent of a package, or no proxy`);
+}
+
+function setGlobalProxyFromEnv(env: unknown = process.env): () => void {
+  refuseProxy('http.setGlobalProxyFromEnv', env);
+  return () => {};
+}
+
 /** Agent is a function, as in Node, because older packages call it on their own `this`. */
 function agentOf(protocol: Kind, defaultPort: number, connect: typeof net.connect) {
-  function Agent(this: unknown, options?: object): unknown {
+  function Agent(this: unknown, options?: { readonly proxyEnv?: unknown }): unknown {
+    refuseProxy('the option proxyEnv of an agent', options?.proxyEnv);
     const self =
       this instanceof Agent ? this : (Object.create(Agent.prototype as object) as object);
-    Reflect.apply(http.Agent, self, [options]);
-    return Object.assign(self, { protocol, defaultPort });
+    Reflect.apply(http.Agent, self, [{ protocol, defaultPort, ...options }]);
+    return self;
   }
   const Base = protocol === 'http:' ? http.Agent : PlainAgent;
   Object.setPrototypeOf(Agent.prototype, Base.prototype);
@@ -66,9 +82,9 @@ function agentOf(protocol: Kind, defaultPort: number, connect: typeof net.connec
 const PlainAgent: typeof http.Agent = agentOf('http:', 80, net.connect);
 const SecureAgent = agentOf('https:', 443, tls.connect);
 // Connections with different TLS options go into different pools.
-Object.assign(SecureAgent.prototype, {
-  getName: Reflect.get(https.Agent.prototype, 'getName') as unknown,
-});
+for (const name of ['getName', 'addRequest', 'keepSocketAlive']) {
+  Reflect.set(SecureAgent.prototype, name, Reflect.get(https.Agent.prototype, name));
+}
 
 /** The current program's global agent, with the same options as Node's. */
 function ownAgent(kind: Kind): http.Agent {
@@ -141,6 +157,8 @@ Object.assign(ClientRequest.prototype as object, {
   },
 });
 
+const OF_UNDICI = ['WebSocket', 'CloseEvent', 'MessageEvent'] as const;
+
 /** Creates the `http` or `https` module. */
 function moduleOf(kind: Kind): object {
   const request = (...given: unknown[]) =>
@@ -156,8 +174,9 @@ function moduleOf(kind: Kind): object {
   };
   const isSecure = kind === 'https:';
   const Server = serverOf(isSecure);
-  const made = {
-    ...http,
+  const made = withReplaced(http, {
+    ...Object.fromEntries(OF_UNDICI.map((name) => [name, undefined])),
+    setGlobalProxyFromEnv,
     Agent: isSecure ? SecureAgent : PlainAgent,
     ClientRequest,
     ServerResponse,
@@ -165,7 +184,10 @@ function moduleOf(kind: Kind): object {
     createServer: (...given: unknown[]) => Server(...given),
     request,
     get,
-  };
+  });
+  for (const name of OF_UNDICI) {
+    Object.defineProperty(made, name, { enumerable: true, get: () => webClient()[name] });
+  }
   keepConstructors(made, http);
   return overlay(
     Object.defineProperty(made, 'globalAgent', { enumerable: true, get: () => ownAgent(kind) }),

@@ -5,6 +5,7 @@ import buffer from 'node:buffer';
 import constants from 'node:constants';
 import channels from 'node:diagnostics_channel';
 import events from 'node:events';
+import { isBuiltin } from 'node:module';
 import path from 'node:path';
 import querystring from 'node:querystring';
 import stream from 'node:stream';
@@ -29,11 +30,11 @@ import { refusing } from '../refusal.ts';
 import * as timers from '../timers.ts';
 import { cryptoModule } from '../crypto/index.ts';
 import { http2Module } from '../http2/index.ts';
-import { enrolling } from './deprecated.ts';
 import { dgramModule } from './dgram.ts';
 import { dnsModule, dnsPromises } from './dns.ts';
 import { httpModule, httpsModule } from './http.ts';
 import { moduleModule, vmModule } from './loaders.ts';
+import { withReplaced } from './members.ts';
 import { readlineModule, readlinePromises } from './readline.ts';
 import { refusedModule } from './refused.ts';
 import { osModule, perfHooksModule, v8Module } from './system.ts';
@@ -42,11 +43,12 @@ import { SimulatedBlob, SimulatedFile } from '../web/blob.ts';
 import { webStreams } from './web.ts';
 
 const real = { constants, events, path, querystring, stream, url, util };
-/** Hide what only newer Node versions have, so that runs do not depend on the version. */
-const oldZlib = Object.fromEntries(
-  Object.getOwnPropertyNames(zlib)
-    .filter((name) => !/zstd/i.test(name))
-    .map((name) => [name, Reflect.get(zlib, name)]),
+const ARCHIVES =
+  'ZipEntry ZipFile ZipBuffer createZipArchive createZipArchiveSync zipFiles ' +
+  'getMaxZipContentSize setMaxZipContentSize';
+const zlibModule = withReplaced(
+  zlib,
+  refusing('zlib', ARCHIVES, 'ZIP archives use the real clock and the real files'),
 );
 
 function withAssertions(original: object): object {
@@ -59,7 +61,7 @@ Object.assign(strict, { strict });
 const modules = new Map<string, unknown>(
   Object.entries({
     ...real,
-    zlib: oldZlib,
+    zlib: zlibModule,
     buffer: { ...buffer, Blob: SimulatedBlob, File: SimulatedFile },
     sys: util,
     'path/posix': path.posix,
@@ -93,7 +95,6 @@ const modules = new Map<string, unknown>(
       ...timers,
       clearInterval: timers.clearTimeout,
       promises: timerPromises,
-      ...enrolling,
     },
     'timers/promises': timerPromises,
     tls,
@@ -124,12 +125,11 @@ const loadedLate = new Map<string, () => unknown>([
 /** Returns a built-in module, or undefined if there is none with that name. */
 export function find(name: string): unknown {
   if (name === 'schism:runtime') return runtimeModule;
-  // Without the `node:` prefix, this name refers to a package.
-  if (name === 'sqlite') return undefined;
   const id = name.startsWith('node:') ? name.slice(5) : name;
   const found = modules.get(id) ?? loadedLate.get(id)?.();
   runtimeModule.runtime.watch(found);
-  return found ?? refusedModule(id);
+  // Without the `node:` prefix, a name such as `sqlite` refers to a package.
+  return found ?? (isBuiltin(name) ? refusedModule(id) : undefined);
 }
 
 nameBuiltins(find);

@@ -3,10 +3,11 @@ import module from 'node:module';
 import vm from 'node:vm';
 import { running, runtime } from '../../runtime.ts';
 import { Loader } from '../loader.ts';
-import { extensions } from '../loader-hooks.ts';
+import { extensions, registerHooks } from '../loader-hooks.ts';
 import { installMath } from '../math/index.ts';
 import { lookupPaths, MODULE_CACHE, ModuleClass } from '../module-cache.ts';
 import { advise, refusing } from '../refusal.ts';
+import { expectType } from '../wrong-argument.ts';
 
 function createRequire(from: string | URL): Loader['require'] {
   const place = decodeURI(new URL(from, 'file:///').pathname);
@@ -48,7 +49,16 @@ export const moduleModule = Object.assign(ModuleClass, {
   // Imports of Node's modules always see the current exports.
   syncBuiltinESMExports() {},
   findSourceMap: () => undefined,
-  enableCompileCache() {},
+  registerHooks,
+  constants: module.constants,
+  enableCompileCache: () => ({ status: module.constants.compileCacheStatus.DISABLED }),
+  flushCompileCache() {},
+  getCompileCacheDir: () => undefined,
+  // Stacks always name the lines of the sources.
+  getSourceMapsSupport: () => ({ enabled: true, nodeModules: true, generatedCode: false }),
+  setSourceMapsSupport: (isOn: unknown) => expectType('enabled', 'boolean', isOn),
+  ...refusing('module', 'findPackageJSON', 'use require.resolve'),
+  ...refusing('module', 'stripTypeScriptTypes', 'import the TypeScript file'),
 });
 
 Object.defineProperty(moduleModule, '_cache', MODULE_CACHE);
@@ -64,7 +74,7 @@ function createContext(sandbox: Sandbox = {}, options?: object): Sandbox {
   running().own.contexts.push(made);
   vm.runInContext(`Math.random = ${MARK}`, made);
   installMath(made);
-  return Object.assign(made, { Date });
+  return Object.assign(made, { Date, Intl, Temporal });
 }
 
 class Script extends vm.Script {

@@ -13,5 +13,9 @@ export const refusals: Readonly<Record<string, string>> = {
   wasi: `it reaches the files of this machine; ${USE_REAL_NODE}`,
   trace_events: 'it traces the real process',
   domain: `it changes every emitter of the real process; ${USE_REAL_NODE}`,
-  sqlite: `it is native code; ${USE_REAL_NODE}, on Node.js 22 or later`,
+  sqlite: `it is native code; ${USE_REAL_NODE}`,
+  ffi: `it calls native code; ${USE_REAL_NODE}`,
+  sea: `it reads the real executable; ${USE_REAL_NODE}`,
+  test: `it runs tests in the real process; ${USE_REAL_NODE}`,
+  'test/reporters': `it reports tests of the real process; ${USE_REAL_NODE}`,
 };

@@ -4,16 +4,27 @@
  */
 import { BroadcastChannel } from '../web/broadcast-channel.ts';
 import { MessageChannel, MessagePort } from '../web/message-channel.ts';
-import { refusal } from '../refusal.ts';
+import { refusal, refusing } from '../refusal.ts';
 import { refusals, USE_REAL_NODE } from './refusals.ts';
+
+/** `navigator.locks` */
+export const locks = refusing('locks', 'request query', 'they belong to the real process');
+
+/** These replace Node's own functions of node:util while a program runs. */
+export const refusedUtilities: Readonly<Record<string, unknown>> = {
+  ...refusing('util', 'debounce throttle', 'it reads the real clock'),
+  ...refusing('util', 'getCallSites setTraceSigInt', 'it describes the real process'),
+};
 
 /** The values that these modules have in a process that has started no workers. */
 const idleValues: Readonly<Record<string, unknown>> = {
   isPrimary: true,
   isMaster: true,
   isMainThread: true,
+  isInternalThread: false,
   isWorker: false,
   threadId: 0,
+  threadName: '',
   parentPort: null,
   workerData: null,
   worker: undefined,
@@ -27,6 +38,8 @@ const idleValues: Readonly<Record<string, unknown>> = {
   BroadcastChannel,
   MessageChannel,
   MessagePort,
+  locks,
+  isSea: () => false,
   url: () => undefined,
   markAsUncloneable: () => {},
   markAsUntransferable: () => {},
@@ -35,6 +48,7 @@ const idleValues: Readonly<Record<string, unknown>> = {
 /** The members that `import * as` must see. Calling any other name throws too. */
 const members = ['spawn', 'spawnSync', 'exec', 'execSync', 'execFile', 'execFileSync', 'fork'];
 members.push('Worker', 'Session', 'open', 'start', 'WASI', 'DatabaseSync', 'create');
+members.push('backup', 'DynamicLibrary', 'dlopen', 'getAsset', 'test', 'describe', 'it');
 
 /** Returns a stub whose functions throw when called, or undefined if the module needs no stub. */
 export function refusedModule(name: string): object | undefined {

@@ -111,6 +111,8 @@ export const v8Module = {
   },
   ...refusing('v8', 'getHeapSnapshot writeHeapSnapshot setHeapSnapshotNearHeapLimit', REAL_HEAP),
   ...refusing('v8', 'takeCoverage stopCoverage queryObjects GCProfiler', REAL_HEAP),
+  ...refusing('v8', 'getCppHeapStatistics setHeapProfileNearHeapLimit startHeapProfile', REAL_HEAP),
+  ...refusing('v8', 'startCpuProfile', 'code takes no simulated time'),
 };
 
 export const perfHooksModule: object = {
@@ -119,4 +121,7 @@ export const perfHooksModule: object = {
   performance,
   monitorEventLoopDelay,
   createHistogram,
+  eventLoopUtilization: performance.eventLoopUtilization,
+  timerify: performance.timerify,
+  ...refusing('perf_hooks', 'createSlidingWindowHistogram importHistogram', 'use createHistogram'),
 };

@@ -16,7 +16,7 @@ import { hasSocketFile } from './socket-file.ts';
 
 /** The defaults that `net.setDefaultAutoSelectFamily` and related functions set. */
 export const defaults = (): { autoSelectFamily: boolean; attemptMs: number } =>
-  perProcess('net', () => ({ autoSelectFamily: true, attemptMs: 250 }));
+  perProcess('net', () => ({ autoSelectFamily: true, attemptMs: 500 }));
 
 export interface Ends {
   readonly remoteAddress: string;

@@ -2,6 +2,7 @@
 import { EventEmitter } from 'node:events';
 import { BlockList, isIP, isIPv4, isIPv6, SocketAddress } from 'node:net';
 import { Duplex } from 'node:stream';
+import { refusing } from '../refusal.ts';
 import { expectInteger, expectType } from '../wrong-argument.ts';
 import { normalize, type Options } from './arguments.ts';
 import { defaults } from './dialer.ts';
@@ -49,6 +50,7 @@ export const net = {
   Stream: CallableSocket,
   Server,
   BlockList,
+  ...refusing('net', 'BoundSocket', 'use listen or connect'),
   connect,
   createConnection: connect,
   createServer: (options?: Options, listener?: (socket: Socket) => void) =>

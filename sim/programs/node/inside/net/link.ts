@@ -130,8 +130,8 @@ export class Link extends Connection {
     // On the loopback interface, the kernel completes the handshake within connect().
     const isHalfOpen = isConnecting && this.peer !== running().id;
     this.release(isHalfOpen || this.inbox.hasUnread);
-    // Node reports no error for a write that it has cancelled.
-    if (blocked !== null) process.nextTick(() => process.nextTick(blocked.done));
+    if (blocked === null) return;
+    process.nextTick(() => process.nextTick(blocked.done, networkError('ECANCELED', 'write')));
   }
   /**
    * Called when the process ends. Data that the kernel has accepted is still sent, followed by FIN.

@@ -118,7 +118,7 @@ export const listenerMethods: PropertyDescriptorMap = Object.getOwnPropertyDescr
     this.holds = false;
     return this;
   },
-  [Symbol.for('nodejs.asyncDispose')](this: Server) {
+  [Symbol.asyncDispose](this: Server) {
     return new Promise((resolve) => this.close(() => resolve(undefined)));
   },
 });

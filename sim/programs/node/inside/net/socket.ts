@@ -5,7 +5,7 @@ import type { Syn } from '../../../machine/part.ts';
 import { refuseOptions } from '../refusal.ts';
 import type { Timer } from '../timer-queue.ts';
 import { setImmediate } from '../timers.ts';
-import { coded, wrongValue } from '../wrong-argument.ts';
+import { coded, expectInteger, wrongValue } from '../wrong-argument.ts';
 import { expectPlace, expectTimeout, normalize, type Options } from './arguments.ts';
 import { connectionKey } from '../../../machine/net/connection.ts';
 import { Dialer, type Ends } from './dialer.ts';
@@ -14,6 +14,11 @@ import { Link } from './link.ts';
 import { familyOf } from '../../../machine/net/names.ts';
 
 type Done = (error?: Error | null) => void;
+type Maybe = number | undefined;
+interface Probing {
+  readonly enable?: boolean | undefined;
+  readonly initialDelay?: Maybe;
+}
 
 export function streamOptions(given?: Options | null): DuplexOptions {
   const options = (given ?? {}) as DuplexOptions & { readable?: boolean; writable?: boolean };
@@ -51,6 +56,7 @@ export class Socket extends Duplex {
   declare protected _bytesDispatched: number;
   declare private idle: Timer | null;
   declare private dialer: Dialer | null;
+  declare private typeOfService: number | undefined;
   declare private onread: Options['onread'];
 
   constructor(options?: Options) {
@@ -284,7 +290,20 @@ export class Socket extends Duplex {
   setNoDelay(): this {
     return this;
   }
-  setKeepAlive(isOn = false, delayMs = 0): this {
+  /** The simulated network treats all packets alike. */
+  setTypeOfService(type: number): this {
+    expectInteger('tos', type, 0, 255);
+    this.typeOfService = type;
+    return this;
+  }
+  getTypeOfService(): number {
+    return this.typeOfService ?? 0;
+  }
+  setKeepAlive(first?: boolean | Probing, ...[initialDelay, interval, count]: Maybe[]): this {
+    const isOptions = typeof first === 'object' && first !== null;
+    const asked = isOptions ? first : { enable: first, initialDelay, interval, count };
+    const { enable: isOn, initialDelay: delayMs = 0 } = asked;
+    if (isOn) refuseOptions('socket.setKeepAlive', asked, 'interval count', 'leave it out');
     const { link } = this;
     link.keepAlive?.stop();
     // The kernel counts whole seconds. Zero means two hours, which is longer than runs are.

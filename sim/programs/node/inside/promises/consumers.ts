@@ -10,6 +10,7 @@ async function bytesOf(source: Readable): Promise<Buffer<ArrayBuffer>> {
 /** node:stream/consumers */
 export const consumers = {
   buffer: bytesOf,
+  bytes: async (source: Readable) => new Uint8Array(await bytesOf(source)),
   text: async (source: Readable) => (await bytesOf(source)).toString(),
   json: async (source: Readable): Promise<unknown> =>
     JSON.parse((await bytesOf(source)).toString()),

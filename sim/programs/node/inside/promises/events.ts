@@ -10,7 +10,7 @@ interface Options {
   readonly close?: readonly string[];
   readonly highWaterMark?: number;
   readonly lowWaterMark?: number;
-  /** The spellings of early versions of Node 20. */
+  /** Node also accepts these spellings. */
   readonly highWatermark?: number;
   readonly lowWatermark?: number;
 }

@@ -12,7 +12,7 @@ import { expectInteger } from '../wrong-argument.ts';
 export { consumers } from './consumers.ts';
 export { addAbortListener, once, on, whenAborted } from './events.ts';
 export { addAbortSignal, chunks, compose, duplexFrom, finished, from } from './streams.ts';
-export { operators, pipeline, streamPromises } from './streams.ts';
+export { disposeStream, operators, pipeline, streamPromises } from './streams.ts';
 export { promisify } from './promisify.ts';
 export { timerPromises } from './timers.ts';
 

@@ -3,7 +3,7 @@
  * when evaluated in the realm it uses the realm's promises. `bundle-inside.ts` gives it Node's real
  * classes.
  */
-import stream, { Readable, type Duplex } from 'node:stream';
+import stream, { Readable, type Duplex, type Writable } from 'node:stream';
 import aborting from 'readable-stream/lib/internal/streams/add-abort-signal.js';
 import composeStreams from 'readable-stream/lib/internal/streams/compose.js';
 import duplexify from 'readable-stream/lib/internal/streams/duplexify.js';
@@ -13,6 +13,7 @@ import library from 'readable-stream/lib/internal/streams/operators.js';
 import piping from 'readable-stream/lib/internal/streams/pipeline.js';
 import kinds from 'readable-stream/lib/internal/streams/utils.js';
 import { SimulatedBlob } from '../web/blob.ts';
+import { aborted } from './events.ts';
 import { expectType } from '../wrong-argument.ts';
 
 const { isIterable, isNodeStream, isWebStream } = kinds;
@@ -61,6 +62,20 @@ export async function* chunks(
 const destroysItself = (readable: Readable): boolean =>
   (readable as unknown as { readonly _readableState: { readonly autoDestroy: boolean } })
     ._readableState.autoDestroy;
+
+/** What `await using` calls on a stream. */
+export function disposeStream(one: Readable | Writable): Promise<void> {
+  const isOver = one instanceof Readable ? one.readableEnded : one.writableFinished;
+  const reason = one.destroyed || isOver ? undefined : aborted();
+  if (!one.destroyed) one.destroy(reason);
+  return new Promise((resolve, reject) => {
+    stream.finished(one, (error) => {
+      const isExpected = one instanceof Readable ? error === reason : error?.name === 'AbortError';
+      if (error && !isExpected) reject(error);
+      else resolve();
+    });
+  });
+}
 
 /** Readable.from */
 export const from = (source: unknown, options?: object): Readable =>

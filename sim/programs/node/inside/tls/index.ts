@@ -67,7 +67,6 @@ export function secure(server: EventEmitter, options: SecureOptions): void {
       if (keys?.byteLength !== 48) throw wrongValue('keys', keys, 'must be exactly 48 bytes');
       ticketKeys = Buffer.from(keys);
     },
-    ...refusing('tls.Server', 'setOptions', 'use setSecureContext'),
   });
   server.on('connection', (transport: Duplex) => {
     const { SNICallback = byName, handshakeTimeout = 120_000 } = options;
@@ -109,6 +108,14 @@ Object.defineProperty(Server, Symbol.hasInstance, {
   },
 });
 
+/** The machine has no certificates but Node's own. */
+function getCACertificates(type: string = 'default'): readonly string[] {
+  expectType('type', 'string', type);
+  if (type === 'default' || type === 'bundled') return [...real.rootCertificates];
+  if (type === 'system' || type === 'extra') return [];
+  throw wrongValue('type', type, 'is invalid');
+}
+
 export const tls = Object.assign(defaults, {
   TLSSocket,
   Server,
@@ -124,5 +131,7 @@ export const tls = Object.assign(defaults, {
   CLIENT_RENEG_LIMIT: 3,
   CLIENT_RENEG_WINDOW: 600,
   DEFAULT_ECDH_CURVE: 'auto',
-  ...refusing('tls', 'createSecurePair', 'use tls.TLSSocket'),
+  getCACertificates,
+  ...refusing('tls', 'setDefaultCACertificates', 'use the option ca'),
+  ...refusing('tls', 'getCertificateCompressionAlgorithms', 'certificates are not compressed'),
 });

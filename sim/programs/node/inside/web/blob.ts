@@ -58,6 +58,9 @@ export class SimulatedBlob {
   async arrayBuffer(): Promise<ArrayBufferLike> {
     return (await this.bytes()).buffer;
   }
+  textStream(): ReadableStream {
+    return this.stream().pipeThrough(new TextDecoderStream());
+  }
   stream(): ReadableStream {
     const bytes = new Uint8Array(this.#bytes);
     return new ReadableStream({

@@ -2,6 +2,7 @@
 import {
   Agent,
   CloseEvent,
+  ErrorEvent,
   EventSource,
   FormData,
   Headers,
@@ -17,7 +18,7 @@ import { running, runtime } from '../../runtime.ts';
 function ownAgent(): Agent {
   const { agents, globals } = running().own;
   // This is where `setGlobalDispatcher` of the program's own undici stores a dispatcher.
-  const chosen = globals[Symbol.for('undici.globalDispatcher.1')];
+  const chosen = globals[Symbol.for('undici.globalDispatcher.2')];
   const known = (chosen ?? agents.get('fetch')) as Agent | undefined;
   const agent = known ?? new Agent();
   agents.set('fetch', agent);
@@ -53,6 +54,7 @@ class OwnEventSource extends EventSource {
 export const webClient = {
   fetch,
   CloseEvent,
+  ErrorEvent,
   EventSource: OwnEventSource,
   FormData,
   Headers,

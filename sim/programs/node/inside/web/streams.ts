@@ -121,18 +121,35 @@ function compression(name: string, formats: Readonly<Record<string, () => Duplex
   };
 }
 
+/** `Response.clone` calls this. The `tee` of a byte stream copies its chunks by itself. */
+function ReadableStreamTee(stream: polyfill.ReadableStream, clones = false): unknown[] {
+  expectWeb('stream', 'ReadableStream', stream);
+  const { _readableStreamController: controller } = stream as unknown as Watched;
+  const [first, second] = stream.tee();
+  if (!clones || controller instanceof polyfill.ReadableByteStreamController) {
+    return [first, second];
+  }
+  const cloning = new polyfill.TransformStream({
+    transform: (chunk, output) => output.enqueue(structuredClone(chunk)),
+  });
+  return [first, second.pipeThrough(cloning)];
+}
+
 export const webStreams = {
   CompressionStream: compression('CompressionStream', {
     gzip: zlib.createGzip,
     deflate: zlib.createDeflate,
     'deflate-raw': zlib.createDeflateRaw,
+    brotli: zlib.createBrotliCompress,
   }),
   DecompressionStream: compression('DecompressionStream', {
     gzip: zlib.createGunzip,
     deflate: zlib.createInflate,
     'deflate-raw': zlib.createInflateRaw,
+    brotli: zlib.createBrotliDecompress,
   }),
   ReadableStream: polyfill.ReadableStream,
+  ReadableStreamTee,
   ReadableStreamDefaultReader: polyfill.ReadableStreamDefaultReader,
   ReadableStreamBYOBReader: polyfill.ReadableStreamBYOBReader,
   ReadableStreamBYOBRequest: polyfill.ReadableStreamBYOBRequest,

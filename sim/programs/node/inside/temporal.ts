@@ -1,0 +1,16 @@
+/** `Temporal.Now` on the program's simulated wall clock, in UTC. */
+import { simulatedDate } from './date.ts';
+
+type Zone = Temporal.TimeZoneLike;
+
+const instant = () => Temporal.Instant.fromEpochMilliseconds(simulatedDate.now());
+const zonedDateTimeISO = (zone: Zone = 'UTC') => instant().toZonedDateTimeISO(zone);
+
+Object.assign(Temporal.Now, {
+  instant,
+  zonedDateTimeISO,
+  timeZoneId: () => 'UTC',
+  plainDateTimeISO: (zone?: Zone) => zonedDateTimeISO(zone).toPlainDateTime(),
+  plainDateISO: (zone?: Zone) => zonedDateTimeISO(zone).toPlainDate(),
+  plainTimeISO: (zone?: Zone) => zonedDateTimeISO(zone).toPlainTime(),
+});
