@@ -33,7 +33,7 @@ export const language: Cases = asCases('language', {
     isNow(Temporal.Now.plainDateTimeISO().toZonedDateTime('UTC').epochMilliseconds),
     Temporal.Now.zonedDateTimeISO('Asia/Tokyo').offset,
     Temporal.Now.timeZoneId(),
-    isNow(fs.statSync('f').mtimeInstant.epochMilliseconds),
+    isNow((fs.statSync('f').mtimeInstant as Temporal.Instant).epochMilliseconds),
   ],
   async 'using of timers'() {
     const fired: string[] = [];
@@ -63,7 +63,8 @@ export const language: Cases = asCases('language', {
     return [storage.name, await inScope(), storage.getStore()];
   },
   'store of a traced call'() {
-    const [storage, channel] = [new AsyncLocalStorage(), channels.tracingChannel('stored')];
+    const storage = new AsyncLocalStorage<number>();
+    const channel = channels.tracingChannel<object, number>('stored');
     channel.start.bindStore(storage, () => 7);
     return [channel.traceSync(() => storage.getStore()), storage.getStore()];
   },
@@ -84,7 +85,7 @@ export const language: Cases = asCases('language', {
   zstd: async () =>
     String(await promisify(zlib.zstdDecompress)(await promisify(zlib.zstdCompress)('abc'))),
   'cloned response': () => new Response(ReadableStream.from([Buffer.from('a')])).clone().text(),
-  'recursive rmdir': () => fs.rmdirSync('d', wrong({ recursive: true })),
+  'recursive rmdir': () => Reflect.apply(fs.rmdirSync, fs, ['d', { recursive: true }]),
   'stat of nothing': () => fs.promises.stat('none', wrong({ throwIfNoEntry: false })),
   'fields of stats and entries': () => [
     Object.keys(fs.statSync('f')),
@@ -93,7 +94,9 @@ export const language: Cases = asCases('language', {
   'lookup of no name': () => dns.promises.lookup(''),
   async 'a closed HTTP/2 server closes its sessions'() {
     const server = http2.createServer();
-    server.on('stream', (stream, { ':path': path }) => stream.respond([':status', '204', 'a', path]));
+    server.on('stream', (stream: http2.ServerHttp2Stream, { ':path': path = '' }) =>
+      stream.respond([':status', '204', 'a', path]),
+    );
     const session = await connected(server);
     const [{ a }] = await once(session.request([':path', '/raw']), 'response');
     await Promise.all([promisify(server.close).call(server), once(session, 'close')]);

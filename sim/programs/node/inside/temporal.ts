@@ -1,4 +1,5 @@
 /** `Temporal.Now` on the program's simulated wall clock, in UTC. */
+/// <reference lib="esnext.temporal" />
 import { simulatedDate } from './date.ts';
 
 type Zone = Temporal.TimeZoneLike;

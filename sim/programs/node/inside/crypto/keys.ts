@@ -146,8 +146,7 @@ export function sign(hash: string | null | undefined, data: Buffer, given: unkno
   const { key: inner = given, dsaEncoding, padding, saltLength } = given as Record<string, unknown>;
   const key = inner instanceof crypto.KeyObject ? inner : crypto.createPrivateKey(given as string);
   const type = key.asymmetricKeyType;
-  if (UNSEEDED.test(type ?? ''))
-    throw unseeded(`a signature by a key of the type ${type}`);
+  if (UNSEEDED.test(type ?? '')) throw unseeded(`a signature by a key of the type ${type}`);
   if (type === 'rsa' && padding === crypto.constants.RSA_PKCS1_PSS_PADDING) {
     return signWithPss(hash ?? 'sha256', data, key, saltLength as number | undefined);
   }

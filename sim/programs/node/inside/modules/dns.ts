@@ -166,7 +166,9 @@ function checkedServers(servers: readonly string[]): string[] {
 
 function moduleOf(form: (answer: Answer, method: string) => unknown): object {
   const callsOf = (all: Record<string, Query>) =>
-    Object.fromEntries(Object.entries(all).map(([call, ask]) => [call, form(answerTo(call, ask), call)]));
+    Object.fromEntries(
+      Object.entries(all).map(([call, ask]) => [call, form(answerTo(call, ask), call)]),
+    );
   class Resolver {
     cancels = 0;
     private servers = settings().servers;
