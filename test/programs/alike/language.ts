@@ -9,7 +9,7 @@ import http from 'node:http';
 import http2 from 'node:http2';
 import net from 'node:net';
 import { getDefaultHighWaterMark, PassThrough, Writable } from 'node:stream';
-import { promisify } from 'node:util';
+import { getCallSites, promisify } from 'node:util';
 import zlib from 'node:zlib';
 import { nextEvent, pause, type Cases } from './case.ts';
 import { asCases, wrong } from './rows.ts';
@@ -72,6 +72,10 @@ export const language: Cases = asCases('language', {
     const warned = once(process, 'warning');
     setTimeout(() => {}, -1);
     return ((await warned)[0] as Error).name;
+  },
+  'call sites'() {
+    const caller = () => getCallSites(1);
+    return caller().map((site) => [site.functionName, Object.keys(site).toSorted()]);
   },
   'UUID of version 7'() {
     const id = crypto.randomUUIDv7();

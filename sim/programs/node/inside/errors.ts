@@ -123,6 +123,28 @@ export function setStackWriter(given: Prepare | null | undefined): void {
   running().own.prepareStackTrace = chosen === prepareStackTrace ? undefined : chosen;
 }
 
+/** `util.getCallSites`, which pino calls. It also lists only the program's own frames. */
+export function getCallSites(first?: number | object): object[] {
+  const { own } = running();
+  const before = own.prepareStackTrace;
+  const holder = { stack: [] as NodeJS.CallSite[] };
+  setStackWriter((_error, frames) => frames as never);
+  try {
+    Error.captureStackTrace(holder);
+    return holder.stack.slice(0, typeof first === 'number' ? first : 10).map((frame) => ({
+      functionName: frame.getFunctionName() ?? '',
+      // V8's ids depend on what the host has compiled before.
+      scriptId: '0',
+      scriptName: frame.getFileName(),
+      lineNumber: frame.getLineNumber(),
+      columnNumber: frame.getColumnNumber(),
+      column: frame.getColumnNumber(),
+    }));
+  } finally {
+    own.prepareStackTrace = before;
+  }
+}
+
 /** Describes any thrown value for a report. */
 export function stackOf(error: unknown): string {
   if (typeof error !== 'object' || error === null) return String(error);

@@ -13,7 +13,7 @@ import { installMath } from './math/index.ts';
 installMath(runtime.context);
 Math.random = () => (runtime.current === null ? 0.5 : runtime.current.random());
 
-export { getStackWriter, recognizeHostValues, setStackWriter } from './errors.ts';
+export { getCallSites, getStackWriter, recognizeHostValues, setStackWriter } from './errors.ts';
 export { patchChannels } from './modules/diagnostics.ts';
 export { claimGlobals, globalObject, globals, exposeLazyGlobals } from './globals.ts';
 export { Instance } from './instance.ts';

@@ -220,7 +220,8 @@ function patchConstructors(context: Context): void {
 }
 
 /** Patches the stacks of errors and the timestamps of events. */
-function patchStacks({ getStackWriter, setStackWriter }: typeof Inside): void {
+function patchStacks({ getCallSites, getStackWriter, setStackWriter }: typeof Inside): void {
+  swap(util, 'getCallSites', getCallSites as Work);
   during(Error, 'prepareStackTrace', getStackWriter, setStackWriter);
   const stamp = Object.getOwnPropertyDescriptor(Event.prototype, 'timeStamp')?.get;
   // The time of the first read stands for the time of creation.

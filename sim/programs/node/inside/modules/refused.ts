@@ -13,7 +13,7 @@ export const locks = refusing('locks', 'request query', 'they belong to the real
 /** These replace Node's own functions of node:util while a program runs. */
 export const refusedUtilities: Readonly<Record<string, unknown>> = {
   ...refusing('util', 'debounce throttle', 'it reads the real clock'),
-  ...refusing('util', 'getCallSites setTraceSigInt', 'it describes the real process'),
+  ...refusing('util', 'setTraceSigInt', 'it changes the real process'),
 };
 
 /** The values that these modules have in a process that has started no workers. */
