@@ -1,7 +1,7 @@
 /** Finds the kinds of faults that a test names, and that have hit nothing. */
 import { hasFact, recordsIn, type Tally } from '../engine/index.ts';
 import { mayHave, modelNamesOf, ordinaryFaults, planParts, processParts } from '../faults/index.ts';
-import { rowOf, targetOf, typicalFaultOf } from '../faults/index.ts';
+import { rowOf, targetOf, targets, typicalFaultOf } from '../faults/index.ts';
 import type { Fault, FaultedNodes, Target } from '../faults/index.ts';
 import { reason, type Reason } from '../reasons/index.ts';
 import { faultOf, faultModelOf, namedKindsOf, scheduledFaults } from '../scenario/index.ts';
@@ -32,6 +32,8 @@ interface Named {
   readonly isCertain?: boolean;
 }
 
+const BETWEEN_NODES = 'a message between two nodes while it lasts, and a right node may send none';
+
 export function idleFaultWarnings(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   const subject = faultSubjectOf(scenario, tally['of-class'] !== undefined);
   const effects = effectsIn(tally);
@@ -55,7 +57,11 @@ export function idleFaultWarnings(scenario: Scenario, tally: Readonly<Tally>): R
     const kinds = [named.name];
     const asked =
       mayHit && named.isCertain !== true ? askedUnlessUnlucky(tally, kinds) : askedFor(kinds);
-    const data = { kind: named.name, needs: named.target.needs, instead, ...asked };
+    // Maelstrom spares clients and services. To need no peer is a right answer to its partitions.
+    const isEvaded =
+      subject.type === 'maelstrom' && named.target === targets.link && own.length > 0;
+    const lack = isEvaded ? { needs: BETWEEN_NODES } : { needs: named.target.needs, ...asked };
+    const data = { kind: named.name, instead, ...lack };
     const advice = `${instead.map((kind) => `\`${kind}\``).join(' or ')} ${purpose}`;
     const features = {
       ...featuresOf(scenario, tally),

@@ -41,7 +41,7 @@ export {
 export { isLying } from './effects/byzantine.ts';
 export { isArming } from './arming.ts';
 export { outcomesOfFaults } from './hits.ts';
-export { mayHave, type FaultedNodes, type Target } from './targets.ts';
+export { mayHave, targets, type FaultedNodes, type Target } from './targets.ts';
 export { kindOfEffect } from './failpoint.ts';
 export { activePartitions } from './effects/partitions.ts';
 export { decidersOf } from './electorate.ts';

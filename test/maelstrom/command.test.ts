@@ -34,6 +34,13 @@ slow('messages per operation and stable latencies follow from the topology', asy
   expect(statistics.stableLatencies.at(-1).ms).toBeLessThanOrEqual(300);
 });
 
+slow('a node that needs no peer passes under partitions, with a warning', async () => {
+  const node = nodeWith('alone', 'reply({ echo: body.echo });');
+  const { code, out } = await maelstrom(node, '-w echo --nemesis partition');
+  expect([code, out]).toEqual([0, expect.stringContaining('the fault partition hit nothing')]);
+  expect((await maelstrom(node, '-w echo --nemesis break')).code).toBe(3);
+});
+
 slow('a node that answers nothing is inconclusive', async () => {
   const { code, out } = await maelstrom(nodeWith('mute', ''), '-w lin-kv');
   expect([code, out]).toEqual([3, expect.stringContaining('no write request succeeded')]);
