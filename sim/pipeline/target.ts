@@ -1,5 +1,5 @@
 /** The target of a search: a scenario with its rules and fault model. */
-import { isEventual, nodeName, type Invariant } from '../engine/index.ts';
+import { endingIn, isEventual, nodeName, timed, World, type Invariant } from '../engine/index.ts';
 import { isMemberCheck, needsWholePhase } from '../progress/index.ts';
 import { recorderOf } from '../history/index.ts';
 import { tallyRun, wantsViolation } from '../evidence/index.ts';
@@ -97,8 +97,11 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
       isLeaderless(begin(subject, seed).world),
     runsRaft: runsRaft(subject, world.invariants),
     hasClients: world.clients !== null,
-    // Like final reads, outages come at the end of a run, so some runs must be whole.
-    hasFinalReads: scenario.workload?.final_reads !== undefined || hasOnlyOutages(scenario),
+    // Like final reads, outages and `atEnd` come at the end of a run, so some runs must be whole.
+    hasFinalReads:
+      scenario.workload?.final_reads !== undefined ||
+      hasOnlyOutages(scenario) ||
+      (!runsPrograms && endingIn(new World(world, timed)).length > 0),
     mayServeStale:
       showsRoles &&
       (scenario.workload?.clients ?? 0) > 1 &&
