@@ -118,7 +118,7 @@ export const conflictMutants: readonly ConflictMutant[] = [
     id: 'crdt-counter-retry',
     description:
       'A merge adds counts instead of taking their maximum, so a duplicate counts twice.',
-    violates: [CONVERGES],
+    violates: [CONVERGES, KEEPS_CONCURRENT],
     needs: ['clients', 'counter', 'duplicate'],
     minNodes: 2,
     sources: ['Maelstrom, g-counter workload', 'Jepsen on Cassandra counters, 2013'],
