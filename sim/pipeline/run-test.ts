@@ -11,7 +11,6 @@ import { Deadline } from './deadline.ts';
 import { examineFinally } from './explain/harm.ts';
 import { failureOf } from './failure.ts';
 import type { Failure } from '../play/index.ts';
-import { asSearchedFor } from './find/behind-crash.ts';
 import { passingRuns } from './find/budget.ts';
 import { withFurtherFailures } from './find/distinct.ts';
 import { shrinkFound, type FindOptions } from './find/find.ts';
@@ -158,10 +157,7 @@ async function explain(
 ): Promise<Explained[]> {
   const explained: Explained[] = [];
   for (const one of failures) {
-    const asFound = () =>
-      one.found
-        ? failureOf(asSearchedFor(one.failure, test.target.subject), one.found)
-        : one.failure;
+    const asFound = () => (one.found ? failureOf(test.target.subject, one.found) : one.failure);
     const examined = await examineFinally(one, asFound, deadline.isOver).catch(setAside);
     explained.push({ ...one, examined });
   }

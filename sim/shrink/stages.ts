@@ -34,8 +34,6 @@ export interface ShrunkFailure {
   readonly outage?: Outage;
   /** The runs that looked for harm after an early warning. */
   readonly furtherRuns?: number;
-  /** In its run, the search has kept a process alive after the crash of an earlier failure. */
-  readonly isBehindCrash?: true;
 }
 
 interface ByEvents {

@@ -228,18 +228,30 @@ function search(options: ReturnType<typeof optionsWith>, more = {}): Promise<Fai
   );
 }
 
-slow('the search looks behind a crash, and says so', async () => {
+slow('the search looks behind a crash only if `known` asks for it', async () => {
   const { verdict, message = '' } = await search(optionsWith('pool leak'));
   expect(
     verdict?.failures.map((one) => one.invariant),
     message,
-  ).toEqual([CRASH, 'eventually/works']);
-  expect(verdict?.failures.map((one) => one.lacksHandler)).toEqual([true, undefined]);
+  ).toEqual([CRASH]);
+  expect(verdict?.failures.map((one) => one.lacksHandler)).toEqual([true]);
   expect(message).toContain('made by driver", continue: true }');
-  expect(message.replaceAll(/\s+/g, ' ')).toContain('found by keeping a process alive');
   const known = [{ ...(await entryFor('pool')), continue: true }];
   const behind = await search(optionsWith('pool leak', known));
   expect(behind.message).toContain('Schism kept a process alive after this crash');
+  expect(behind.verdict?.failures.map((one) => one.invariant)).toEqual(['eventually/works']);
+});
+
+slow('a handler that dies of a defect is not also blamed for a hang', async () => {
+  const source = `import http from 'node:http';
+    http.createServer(async (request, response) => response.end(request.user.name)).listen(80);`;
+  const programs = { app: { run: file('defect.mjs', source), restart: '1s' } };
+  const client = file('caller.mjs', "export default () => fetch('http://app/').catch(() => {});");
+  const options = { programs, client, faults: [], duration: '4s', out: join(folder, 'out') };
+  const failed = await simulate({ ...options, seed: 1, runs: 4 }).catch((error: unknown) => error);
+  const { verdict, message } = failed as Failed;
+  expect(verdict?.failures.map((one) => one.invariant)).toEqual([CRASH]);
+  expect(message).not.toContain('continue: true');
 });
 
 slow('in `finally`, an accepted loss hides no double of the same run', async () => {

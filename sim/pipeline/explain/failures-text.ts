@@ -85,7 +85,6 @@ function distinctText(all: readonly SavedFailure[], style: Style, firstSeed?: nu
       `${lengthOf(saved)} events`,
       shrunk?.isMinimal === false && 'partly shrunk',
       needsText(saved),
-      saved.isBehindCrash && 'found by keeping a process alive after a crash above',
       firstSeed !== undefined && !regressionFile && `seed ${firstSeed + run}`,
       paths?.page ?? paths?.trace,
     ];

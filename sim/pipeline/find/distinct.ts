@@ -1,7 +1,6 @@
 /** Goes on after the first failure, which may hide the one that matters more. */
 import { setAside, FINAL_CHECK, type Violation, failureId } from '../../engine/index.ts';
 import { HALF_OPEN, nodeKindOf } from '../../scenario/index.ts';
-import { isBehindCrash, surviving } from './behind-crash.ts';
 import { minimizeFound, shrinkLimits, type FindOptions } from './find.ts';
 import { pastWarnings } from './early-warnings.ts';
 import { mayHaveSameShape, needsOf, type SeenFailure } from './grouping.ts';
@@ -53,7 +52,7 @@ export async function withFurtherFailures(
 ): Promise<ShrunkFailure[]> {
   const failures = [shortest];
   // An early warning is no further failure.
-  let target = {
+  const target = {
     ...given,
     subject:
       pastWarnings(given.subject, totals.tally['raft-checked'] !== undefined) ?? given.subject,
@@ -80,11 +79,7 @@ export async function withFurtherFailures(
       Math.min(options.runs, totals.runs + usual * (lacksOwn() ? FOR_OWN_RULES : 1)) - done;
     if (runs <= 0 || isOver()) break;
     const seen = [...repeated, ...failures.map(seenOf)];
-    const behind = failures.includes(last) ? surviving(target.subject, last.failure) : null;
-    if (behind !== null) target = { ...target, subject: behind };
-    // The fault of a crash is the likeliest to cause what lies behind it, so its run is repeated.
-    const after = runOf(last) - (behind !== null && target.hasConsecutiveSeeds === true ? 1 : 0);
-    const next = await searchAfter(target, after, { ...options, runs, seen, isOutOfTime });
+    const next = await searchAfter(target, runOf(last), { ...options, runs, seen, isOutOfTime });
     if (next === null) break;
     const { violation } = next.found;
     const mayBeFirst =
@@ -96,7 +91,6 @@ export async function withFurtherFailures(
     done += next.runs;
     const found = { ...next.found, runsMade: done };
     last = await minimizeFound(target, found, { ...options, shrink });
-    if (isBehindCrash(last.failure, given.subject)) last = { ...last, isBehindCrash: true };
     const isReal = await confirmation.stands(failedRunOf(last.failure, options.signal));
     if (!isReal || !insert(failures, last))
       repeated.push({ ...seenOf(last), needs: [], fromUs: 0 });
@@ -104,9 +98,7 @@ export async function withFurtherFailures(
   return failures.toSorted((a, b) => rankOf(a) - rankOf(b));
 }
 
-/** A failure behind a crash comes last, because the code as it is cannot have it. */
 function rankOf(one: ShrunkFailure): number {
-  if (one.isBehindCrash === true) return 3;
   return Number(!isMain(violationOf(one))) + Number(isHalfOpen(violationOf(one)));
 }
 
@@ -131,7 +123,6 @@ function isFarSooner(violation: Violation, known: ShrunkFailure): boolean {
 function insert(failures: ShrunkFailure[], one: ShrunkFailure): boolean {
   const isWorse = (other: ShrunkFailure) =>
     mayGiveWay(other) &&
-    (one.isBehindCrash !== true || other.isBehindCrash === true) &&
     idOf(other) === idOf(one) &&
     lengthOf(one) < lengthOf(other) &&
     one.shrunk?.isMinimal === true &&

@@ -174,8 +174,7 @@ export function shrunkArtifacts(
 }
 
 /** A shrunk failure with its files and the data for its report. */
-export interface SavedFailure
-  extends Reported, Pick<ShrunkFailure, 'failure' | 'outage' | 'isBehindCrash'> {
+export interface SavedFailure extends Reported, Pick<ShrunkFailure, 'failure' | 'outage'> {
   readonly found: Found | null;
   readonly kept: Recording | null;
   readonly told?: Told & { readonly kept: Recording };
@@ -203,7 +202,6 @@ export function describe(shortest: ExaminedFailure, expecting: Subject): SavedFa
   return {
     failure,
     ...(shortest.outage && { outage: shortest.outage }),
-    ...(shortest.isBehindCrash && { isBehindCrash: true }),
     violation,
     title: world.invariants.find(({ id }) => id === violation.invariant)?.title ?? null,
     isExpected: mayViolate(expectation, violation.invariant),

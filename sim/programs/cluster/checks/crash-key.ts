@@ -114,8 +114,8 @@ export function uncaughtIdentity(program: string, uncaught: Uncaught, life?: Pro
       : `${program}: ${assertion}`;
   const key =
     (life && handlerKey(program, uncaught, life, printed)) ?? narrowedKey(printed, differences);
-  // No handler is the fix for a failed assertion.
-  const lacksHandler = origin !== 'throw' && !stack.startsWith('AssertionError');
+  // No handler is the fix for a defect, such as a failed assertion or a `TypeError`.
+  const lacksHandler = origin !== 'throw' && !showsDefect(stack.split('\n', 1)[0]);
   return { key, stack, aliases: [{ key: printed }], ...(lacksHandler && { lacksHandler }) };
 }
 
