@@ -5,7 +5,7 @@ import type { RunFeatures, TestFeatures } from '../reasons/index.ts';
 import { hasPlannedFaults, inFull, mayLie, searchedModelOf } from '../scenario/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 import { faultsIn } from './injected.ts';
-import { runsByCheck } from './outcomes.ts';
+import { outcomesOfRuns, runsByCheck } from './outcomes.ts';
 import { timeoutCauses } from './timeouts.ts';
 
 const OF_DISKS = ['wipe', 'destroy', 'corrupt', 'disk'];
@@ -81,6 +81,19 @@ export function featuresOf(scenario: Scenario, given?: Readonly<Tally>): TestFea
     epochBound: bounds?.epochs !== undefined,
     requestBound: bounds?.requests !== undefined,
   };
+}
+
+/** For a reason about these checks, whose remedy may be to skip them. */
+export function featuresWithChecks(
+  scenario: Scenario,
+  tally: Readonly<Tally>,
+  ids: readonly string[],
+): TestFeatures & { readonly onlyChecks: boolean } {
+  const endings = outcomesOfRuns(tally, 'held', 'violated', 'nothing-to-check', 'undecided');
+  const onlyChecks = endings.every(
+    ({ invariant, cause }) => ids.includes(invariant) || cause === 'on-demand',
+  );
+  return { ...featuresOf(scenario, tally), onlyChecks };
 }
 
 function clientFeatures(scenario: Scenario, tally: Readonly<Tally>) {

@@ -4,7 +4,7 @@ import { catalogue } from '../load/registry/index.ts';
 import { reason, type Reason } from '../reasons/index.ts';
 import { factsOf, promisesOf, type Scenario } from '../scenario/index.ts';
 import { askedChecks, askedDecision } from './asked.ts';
-import { featuresOf } from './features.ts';
+import { featuresOf, featuresWithChecks } from './features.ts';
 import { inEveryRun, runsByCheck, unjudgedRuns } from './outcomes.ts';
 
 /** The ids of the invariants that were vacuous in some runs, and untested in all others. */
@@ -22,15 +22,14 @@ export function vacuousWarnings(scenario: Scenario, tally: Readonly<Tally>): Rea
   const others = neverJudgedIn(tally).filter(
     (id) => !told.includes(id) && !id.startsWith('history/'),
   );
-  const features = { ...featuresOf(scenario, tally), ownCode: false };
   const gaps: Reason[] = [];
   if (withoutDecision.length > 0) {
     const data = { invariants: withoutDecision, ...askedDecision(scenario, withoutDecision) };
-    gaps.push(reason('nothing-decided', data, features));
+    gaps.push(reason('nothing-decided', data, { ...featuresOf(scenario, tally), ownCode: false }));
   }
   if (others.length > 0) {
     const data = { invariants: others, ...askedChecks(scenario, others) };
-    gaps.push(reason('holds-vacuously', data, features));
+    gaps.push(reason('holds-vacuously', data, featuresWithChecks(scenario, tally, others)));
   }
   return gaps;
 }

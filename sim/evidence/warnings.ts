@@ -10,7 +10,7 @@ import { backlogWarnings } from './backlog.ts';
 import { blindCheckGaps } from './blind-checks.ts';
 import { hitsIn } from './injected.ts';
 import { idleFaultWarnings } from './idle-faults.ts';
-import { featuresOf } from './features.ts';
+import { featuresOf, featuresWithChecks } from './features.ts';
 import { outageExitWarnings } from './outage-exits.ts';
 import { unexplainedErrors } from './excused.ts';
 import { catalogue } from '../load/registry/index.ts';
@@ -143,7 +143,8 @@ function boundsWarnings(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   const warnings: Reason[] = [];
   const invariants = Object.keys(runsByCheck(tally, 'dropped', 'beyond-bounds'));
   if (invariants.length > 0) {
-    warnings.push(reason('violated-beyond-bounds', { invariants }, featuresOf(scenario, tally)));
+    const features = featuresWithChecks(scenario, tally, invariants);
+    warnings.push(reason('violated-beyond-bounds', { invariants }, features));
   }
   const bounds = namesIn(tally, 'bound-refused');
   // It is the purpose of the bounds to refuse the faults that a search draws.
@@ -189,7 +190,7 @@ function livenessUntested(
   tally: Readonly<Tally>,
 ): Reason {
   const data = { invariants, ...askedChecks(scenario, invariants) };
-  const gap = reason('liveness-untested', data, featuresOf(scenario, tally));
+  const gap = reason('liveness-untested', data, featuresWithChecks(scenario, tally, invariants));
   if (!tally.lied || !tally['class-decided']) return gap;
   if (invariants.includes(PROGRESS_AFTER_LIES)) return gap;
   const remedy = `with lies, only ${PROGRESS_AFTER_LIES} checks the progress of a class`;
@@ -209,10 +210,16 @@ function protocolGaps(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   const withoutPhase = alwaysLacking('quiet-phase').filter(isOwed);
   if (withoutPhase.length > 0) gaps.push(livenessUntested(withoutPhase, scenario, tally));
   const unexercised = alwaysLacking('subject');
-  if (unexercised.length > 0) gaps.push(reason('never-exercised', about(unexercised)));
+  if (unexercised.length > 0) {
+    const loneDecisions = unexercised.every((id) => hasFact(tally, 'decided-alone', id));
+    const features = { ...featuresWithChecks(scenario, tally, unexercised), loneDecisions };
+    gaps.push(reason('never-exercised', about(unexercised), features));
+  }
   const unended = alwaysLacking('end').filter((id) => !withoutPhase.includes(id));
   if (unended.length > 0 && tally.searched !== undefined) {
-    gaps.push(reason('end-unreached', about(unended)));
+    gaps.push(
+      reason('end-unreached', about(unended), featuresWithChecks(scenario, tally, unended)),
+    );
   }
   // Raft's own reasons say more.
   const ofRaft = [

@@ -90,6 +90,10 @@ interface LocalFeatures {
   /** The nodes may have what it needs, and the test or the seed gives its time. */
   readonly entryMayHit: boolean;
   readonly drawnKindMayHit: boolean;
+  /** The test has no check besides those of the reason, so it cannot skip them. */
+  readonly onlyChecks: boolean;
+  /** They check agreement, and at each position only one node has decided. */
+  readonly loneDecisions: boolean;
   /** The protocol is not a built-in one. */
   readonly ownCode: boolean;
   /** `partition_probability` is 1. */

@@ -43,6 +43,9 @@ export const FEWER_CLIENTS = {
 } as const satisfies Conditional;
 
 /** For checks that have nothing to do in a test that is as its author wants it. */
-export const SKIP = 'write `skip: [{invariants}]`';
+export const SKIP = {
+  text: 'write `skip: [{invariants}]`',
+  without: ['onlyChecks'],
+} as const satisfies Conditional;
 
 export const STANDSTILL = 'write `expect: standstill` if this is intended';

@@ -18,7 +18,12 @@ export function registerSearch(program: Command, io: Io): void {
         'violated. Then shrinks the failing run, and saves it as a scenario and a trace.',
     )
     .argument('<scenario>', 'a scenario file (YAML); - reads standard input')
-    .addOption(testFlag('runs', 'the maximum number of runs (default: 20000)'))
+    .addOption(
+      testFlag(
+        'runs',
+        'the number of runs (default: 20000); extra ones aim at what they leave untested',
+      ),
+    )
     .addOption(testFlag('time'))
     .option('--until-fail', 'search without a limit until an invariant is violated')
     .addOption(testFlag('jobs'))

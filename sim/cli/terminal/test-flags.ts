@@ -24,7 +24,7 @@ export interface TestFlags {
 }
 
 const FLAGS: Record<keyof TestFlags, readonly [syntax: string, help: string]> = {
-  runs: ['-n, --runs <number>', 'the maximum number of runs'],
+  runs: ['-n, --runs <number>', 'the number of runs'],
   time: [
     '-t, --time <duration>',
     'a time limit, such as 60s; the result then depends on machine speed',

@@ -142,6 +142,8 @@ export type FormerCheckKind =
 export interface NamedFacts extends Record<FormerCheckKind, string> {
   /** A fault of this kind was injected. */
   fault: string;
+  /** This check of agreement saw decisions, but never those of two nodes at one position. */
+  'decided-alone': string;
   /** A fault of this kind hit no node. */
   missed: string;
   /** The entry of `faults` with this index was injected. */

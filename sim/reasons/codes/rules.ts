@@ -50,8 +50,26 @@ export const ruleRows = {
     grade: 'thin',
   },
   'never-exercised': {
-    message: ['no run exercised {invariants}: there was never anything to check'],
-    remedies: ['add the faults or requests that exercise it', SKIP],
+    message: [
+      'no run exercised {invariants}:',
+      {
+        text: 'there was never anything to check',
+        instead: {
+          loneDecisions: 'agreement needs two nodes that decide at one position, but only one did',
+        },
+      },
+    ],
+    remedies: [
+      {
+        text: 'add the faults or requests that exercise it',
+        instead: {
+          loneDecisions:
+            'let the others learn the decision, ' +
+            'or replace it with an invariant that at most one node decides',
+        },
+      },
+      SKIP,
+    ],
     grade: 'if-asked',
     mayBeBadLuck: true,
   },
@@ -74,7 +92,7 @@ export const ruleRows = {
     message: ['{invariants} had nothing to check'],
     remedies: [
       { text: 'add the requests, faults or time that exercise the property', instead: TIMEOUTS },
-      'list it under `skip`',
+      { ...SKIP, text: 'list it under `skip`' },
     ],
     grade: 'if-asked',
     mayBeBadLuck: true,

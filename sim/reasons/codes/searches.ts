@@ -39,7 +39,7 @@ export const searchRows = {
     remedies: [
       { text: 'raise `bounds.epochs`', with: ['epochBound'] },
       { text: 'raise `bounds.requests`', with: ['requestBound'] },
-      `${SKIP} if it need not hold there`,
+      { ...SKIP, text: `${SKIP.text} if it need not hold there` },
     ],
     grade: 'untested',
     isAboutStep: true,

@@ -21,6 +21,14 @@ const UNDECIDED = own(
 const VOTING = { ...OWN, invariants: ['consensus/voting'] };
 const AT_END =
   "invariants.splice(0, 3, invariant('closed', () => true, {}, { atEnd: () => null }));";
+const VACUOUS = "invariants.splice(0, 3, invariant('idle', () => true, {}, { isVacuous: true }));";
+const LONE_DECIDER = own(
+  "import { agreement } from 'schism/engine';",
+  tickets('right'),
+  `const { start } = protocol;
+  protocol.start = (...given) => ({ ...start(...given), won: given[2].self === 'n1' || null });
+  invariants.splice(0, 3, agreement((state) => [state.won], { id: 'vote/agreement' }));`,
+);
 
 const promisingOnce = `export default (host) => {
   const state = { decisions: [1], promised: 0, accepted: [] };
@@ -109,6 +117,11 @@ export const ofRules: Advice = {
       'with `skip`',
       run({ ...OWN, skip: ['tickets/refunded'] }, own(tickets('never exercised'))),
     ),
+    fitting('if only one node decides, and nothing else is checked', run(OWN, LONE_DECIDER), {
+      says: ['agreement needs two nodes', 'let the others learn'],
+      omits: ['never anything to check', 'add the faults', 'skip'],
+    }),
+    fitting('beside other checks', run(OWN, own(tickets('never exercised'))), { says: ['skip'] }),
   ],
   'violated-while-node-down': [
     gone('with `needsOnlyQuorum`', search(64, OWN, own(rollCall(3, false)))),
@@ -124,6 +137,7 @@ export const ofRules: Advice = {
       says: ['options.election_timeout_ms'],
       omits: ['add the requests'],
     }),
+    fitting('as the only check', run(OWN, own(tickets('right'), VACUOUS)), { omits: ['skip'] }),
   ],
   'default-clients-unserved': [
     fitting(

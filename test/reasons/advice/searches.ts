@@ -35,8 +35,11 @@ export const ofSearches: Advice = {
   'violated-beyond-bounds': [
     fitting(
       'with a bound on epochs',
-      run({ ...OWN, bounds: { epochs: 1 } }, own(tickets('wrong'), SELLING_EPOCHS)),
-      { says: ['bounds.epochs'], omits: ['bounds.requests'] },
+      run(
+        { ...OWN, bounds: { epochs: 1 } },
+        own(tickets('wrong'), SELLING_EPOCHS, 'invariants.length = 1;'),
+      ),
+      { says: ['bounds.epochs'], omits: ['bounds.requests', 'skip'] },
     ),
     fitting(
       'with a bound on requests',
