@@ -3,12 +3,13 @@ import { didYouMean } from '../support/suggest/index.ts';
 
 export { nearest } from '../support/suggest/index.ts';
 
-/** Keys that users may expect from the advisor's format, with the actual key and advice. */
+/** Keys that users may expect, as from the advisor's format, with an actual key and advice. */
 const renamed: ReadonlyMap<string, readonly [key: string, advice: string]> = new Map([
   ['retry_config', ['retry', 'write retry, with the keys of consensus_operations directly in it']],
   ['consensus_operations', ['max_attempts', 'write its keys directly into retry']],
   ['distributed_context', ['cluster_config', 'write its keys at the top of the scenario']],
   ['configuration', ['options', 'write options, with the names that the protocol gives them']],
+  ['tolerates', ['protocol', "it belongs in the protocol's module: export const tolerates = […]"]],
 ]);
 
 /** Returns `; did you mean raft?`, or else the first few known words. `paths` are never listed. */

@@ -61,6 +61,19 @@ test.each([
   expect(code).toBe(1);
 });
 
+test.each([
+  ['field', 'export const protocol = { ...lock, tolerates: [] };', ''],
+  ['key', 'export const protocol = lock;', 'tolerates: [any-quorum]\n'],
+])('`tolerates` as a %s is pointed to the export', async (name, change, more) => {
+  const { code, out, err } = await cli(['validate', locked(`tolerates-${name}`, change, more)]);
+  expect([code, out + err]).toEqual([2, expect.stringContaining('export const tolerates')]);
+});
+
+test('a text in place of a program is pointed to `run`', async () => {
+  const { out, err } = await cli(['validate', file('bare.yaml', 'programs: { db: redis }')]);
+  expect(out + err).toContain('expected { run: "redis" }');
+});
+
 test('onPersisted must not be async either', async () => {
   const want = 'want: (_state, effects) => void effects.persist()';
   const own = `{ ...lock, onTimer: { ...lock.onTimer, ${want} }, async onPersisted() {} }`;

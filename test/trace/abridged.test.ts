@@ -100,7 +100,7 @@ slow('changed code shows what is stored, and unknown code does not run (seed 1)'
   });
   expect(await wary('replay', edited)).toMatchObject({
     code: 4,
-    out: expect.stringContaining('the state of n1 differs at the end'),
+    out: expect.stringMatching(/n1 differs at the end[^]*--lenient[^]* run same.yaml --seed 1\n/),
   });
   expect((await wary('replay', edited, '--lenient')).code).toBe(0);
   expect((await wary('trace', 'refresh', '--dry-run', edited)).out).toContain('1 would be');

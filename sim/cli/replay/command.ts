@@ -14,9 +14,9 @@ import { lenient, storyRow } from './lenient.ts';
 import { noteStoredScenario } from './stored-scenario.ts';
 import type { ReplayFlags } from './flags.ts';
 import { count } from '../../report/story/index.ts';
-import { openTrace } from '../../pipeline/index.ts';
+import { flagsText, openTrace } from '../../pipeline/index.ts';
 import { authorizeCode, nearestTraces, readTraceFile, wholeTraceOf } from '../input/index.ts';
-import { referencesIn, secretOf } from '../../support/io/index.ts';
+import { isFile, quoted, referencesIn, secretOf } from '../../support/io/index.ts';
 import { packageVersion } from '../../support/package/index.ts';
 import { otherHost, type OtherHost } from './host.ts';
 import { nodeBuildsText, otherNodeBuild } from './node-builds.ts';
@@ -165,7 +165,7 @@ function strict(
     if (other !== null) io.print(`since the trace was recorded:\n  ${other.lines.join('\n  ')}\n`);
     if (nodeBuilds !== undefined) io.print(nodeBuildsText(nodeBuilds));
     io.print(isOfOtherRelease(trace) ? otherReleaseText(trace, session) : likelyCause(trace));
-    if (trace.footer?.violation) io.print(lenientHint);
+    io.print(trace.footer?.violation ? lenientHint : afterPassHint(trace, call));
   } else {
     const all = isAll
       ? 'the same run'
@@ -205,6 +205,15 @@ function comparedText(trace: Trace): string {
 }
 
 const lenientHint = 'Add --lenient to ask whether its failure is still there.\n';
+
+/** A run that has not failed has no fix to check, so the user most likely wants a new trace. */
+function afterPassHint({ header }: Trace, call: string): string {
+  const { file } = header.scenario;
+  const lenient = "Add --lenient to check today's code in a run like this one.\n";
+  if (!isFile(file)) return lenient;
+  const again = `${call} run ${quoted(file)}${flagsText({ seed: header.seed })}`;
+  return `${lenient}For a new trace, run this with any flags that you used: ${printable(again)}\n`;
+}
 
 /** The likely reasons why a user's protocol diverges from its trace. */
 const nondeterminismHint = `

@@ -24,6 +24,9 @@ import { observesRaft, withRaft } from './own-raft.ts';
 import { TOLERANCES } from '../../faults/index.ts';
 import { plainInvariants } from '../../rules/index.ts';
 
+/** These are exported beside a `protocol`. As its fields they would be ignored. */
+const OWN_EXPORTS = ['invariants', 'tolerates', 'defaultOptions'];
+
 /** Converts a module's exports to a catalogue entry, or returns an error message. */
 export function entryOf(name: string, module: Module, known: Catalogue): ProtocolEntry | string {
   const { entry, protocol, wasm } = module;
@@ -33,12 +36,19 @@ export function entryOf(name: string, module: Module, known: Catalogue): Protoco
     const missing = lacking(entry, entryParts);
     if (missing !== null) return `the "entry" of the module ${name} has no ${missing}`;
     if (!tolerated.safeParse(entry['tolerates']).success) return wrongTolerances(name);
+    if ('tolerates' in module && !('tolerates' in entry))
+      return `the module ${name} exports an "entry", so make "tolerates" a field of that`;
     const guarded = guardedEntry(name, { ...(entry as unknown as ProtocolEntry), name });
     return withChecks(guarded, { isRaft: false, statesConsistency: true });
   }
   if (isObject(protocol) && 'onMessage' in protocol && 'start' in protocol) {
     const missing = lacking(protocol, protocolParts);
     if (missing !== null) return `the "protocol" of the module ${name} has no ${missing}`;
+    const misplaced = OWN_EXPORTS.filter((key) => key in protocol && !(key in module));
+    if (misplaced.length > 0) {
+      const exports = misplaced.map((key) => `\`export const ${key} = …\``).join(' and ');
+      return `the "protocol" of the module ${name} has a field without effect: write ${exports}`;
+    }
     const own = wrap(name, guardedProtocol(name, protocol as unknown as AnyProtocol), module);
     if (typeof own === 'string') return own;
     const whole = 'defaultOptions' in module ? own : inheriting(own, known);

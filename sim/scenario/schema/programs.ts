@@ -1,6 +1,6 @@
 /** The schema of `programs`: what runs on each node, in how many copies and which environment. */
 import { z } from 'zod';
-import { pause, FILE_PATH, MODULE_PATH } from '../../support/values/index.ts';
+import { pause, show, FILE_PATH, MODULE_PATH } from '../../support/values/index.ts';
 import { restart } from './restart.ts';
 import { startConfig } from './start.ts';
 
@@ -27,69 +27,83 @@ const readiness = z
   )
   .describe('When it is ready. Default: when it listens, if it ever does.');
 
+/** A text in place of a program is most likely meant as its `run`. */
+function shapeOfProgram({ input }: { readonly input?: unknown }): string | undefined {
+  return typeof input === 'string' ? `expected { run: ${show(input)} }` : undefined;
+}
+
 export const programConfig = z
-  .strictObject({
-    run: z
-      .string()
-      .min(1)
-      .describe('A file (./worker.ts), a command (npm start), or a stand-in (redis).'),
-    runtime: z
-      .literal('node', { error: "expected 'node', or no runtime for the simulated Node.js" })
-      .optional()
-      .describe('`node`: the real executable runs it, with add-ons, threads and child processes.'),
-    server: z
-      .literal(true)
-      .optional()
-      .describe('`run` names a module that says how to run an installed server.'),
-    start: startConfig.optional(),
-    under_test: z
-      .union(
-        [
-          z.boolean(),
-          z.strictObject({
-            known: z
-              .array(z.string().min(1))
-              .describe('An exit whose cause or stack contains one of these texts is only listed.'),
-          }),
-        ],
-        { error: "expected true, or { known: ['a text of a known panic'] }" },
-      )
-      .optional()
-      .describe('For a server or an executable: it must not crash, and must start again.'),
-    cwd: z.string().min(1).optional().describe('The folder in which it runs.'),
-    hosts: z
-      .array(z.string().regex(HOST, { error: 'expected a host name, or localhost:5433:5432' }))
-      .optional()
-      .describe('Other names of its machine. With `localhost`, others reach it on their loopback.'),
-    count: z.int().min(1).max(100).default(1).describe('How many nodes run it. Default 1.'),
-    env: z
-      .record(z.string(), word)
-      .default({})
-      .describe('Its environment variables. None are inherited from your machine.'),
-    vary: z
-      .record(z.string(), z.array(word).min(1))
-      .optional()
-      .describe("More variables, each with values of which the run's seed chooses one."),
-    args: z.array(word).default([]).describe('Its arguments.'),
-    options: z
-      .record(z.string(), z.unknown())
-      .default({})
-      .describe('Options of a stand-in; a program of your own has `env` and `args`.'),
-    next: z
-      .array(z.string().regex(FILE_PATH, { error: 'expected a file: ./worker-2.ts' }))
-      .default([])
-      .describe('Later versions of the program: each `upgrade` starts the next one.'),
-    ready: readiness.optional(),
-    after: z
-      .array(z.string().describe('The name of a program.'))
-      .optional()
-      .describe('It starts when these programs are ready.'),
-    restart: restart
-      .optional()
-      .describe(
-        'The delay after which a supervisor restarts it when it exits. Default: no restart.',
-      ),
-  })
+  .strictObject(
+    {
+      run: z
+        .string()
+        .min(1)
+        .describe('A file (./worker.ts), a command (npm start), or a stand-in (redis).'),
+      runtime: z
+        .literal('node', { error: "expected 'node', or no runtime for the simulated Node.js" })
+        .optional()
+        .describe(
+          '`node`: the real executable runs it, with add-ons, threads and child processes.',
+        ),
+      server: z
+        .literal(true)
+        .optional()
+        .describe('`run` names a module that says how to run an installed server.'),
+      start: startConfig.optional(),
+      under_test: z
+        .union(
+          [
+            z.boolean(),
+            z.strictObject({
+              known: z
+                .array(z.string().min(1))
+                .describe(
+                  'An exit whose cause or stack contains one of these texts is only listed.',
+                ),
+            }),
+          ],
+          { error: "expected true, or { known: ['a text of a known panic'] }" },
+        )
+        .optional()
+        .describe('For a server or an executable: it must not crash, and must start again.'),
+      cwd: z.string().min(1).optional().describe('The folder in which it runs.'),
+      hosts: z
+        .array(z.string().regex(HOST, { error: 'expected a host name, or localhost:5433:5432' }))
+        .optional()
+        .describe(
+          'Other names of its machine. With `localhost`, others reach it on their loopback.',
+        ),
+      count: z.int().min(1).max(100).default(1).describe('How many nodes run it. Default 1.'),
+      env: z
+        .record(z.string(), word)
+        .default({})
+        .describe('Its environment variables. None are inherited from your machine.'),
+      vary: z
+        .record(z.string(), z.array(word).min(1))
+        .optional()
+        .describe("More variables, each with values of which the run's seed chooses one."),
+      args: z.array(word).default([]).describe('Its arguments.'),
+      options: z
+        .record(z.string(), z.unknown())
+        .default({})
+        .describe('Options of a stand-in; a program of your own has `env` and `args`.'),
+      next: z
+        .array(z.string().regex(FILE_PATH, { error: 'expected a file: ./worker-2.ts' }))
+        .default([])
+        .describe('Later versions of the program: each `upgrade` starts the next one.'),
+      ready: readiness.optional(),
+      after: z
+        .array(z.string().describe('The name of a program.'))
+        .optional()
+        .describe('It starts when these programs are ready.'),
+      restart: restart
+        .optional()
+        .describe(
+          'The delay after which a supervisor restarts it when it exits. Default: no restart.',
+        ),
+    },
+    { error: shapeOfProgram },
+  )
   .describe('A program, and how many nodes run it.');
 
 export const programs = z
