@@ -172,7 +172,7 @@ slow('nor one of the flags and recordings of `try`', { timeout: 400_000 }, () =>
     ['--requests', 'recorded.http', '--runs', '6', '--seed', '1', '--junit', 'try.xml'],
   ];
   const report = schism(['try', ...flags.flat()], 1);
-  expect(report).toMatch(/TEST_SECRET_\d\s+\(value\s+of\s+x-tenant\)/);
+  expect(report).toMatch(/Wrote .*\n.*TEST_SECRET_\d\s+\(value\s+of\s+x-tenant\)/);
   schism(`replay ${/out\/\S+\.msgpack/.exec(report)?.[0]}`, 0);
   expect(leaks()).toEqual([]);
 });

@@ -111,7 +111,7 @@ test('any text of a request stays text in the client', () => {
   const property = fc.asyncProperty(text, async (body) => {
     const headers = { [body]: body };
     const request = { method: 'POST', path: `/${body}${KEY}${body}`, headers, body: [body] };
-    const { source } = clientOf(planOf(request), '.');
+    const source = clientOf(planOf(request), '.');
     expect(await sentBy(source)).toEqual([`/${body}7${body}`, [body], headers]);
   });
   return fc.assert(property, { seed: 1, numRuns: 50 });

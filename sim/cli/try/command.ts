@@ -125,6 +125,12 @@ function reachedLines({ reached }: Report): string[] {
   ];
 }
 
+function testLines({ file, command, variables }: NonNullable<Report['test']>): string[] {
+  const lacking = Object.entries(variables).map(([name, what]) => `${name} (${what})`);
+  const first = `  First set ${lacking.join(', ')} in .env or in the environment.`;
+  return [`Wrote ${file}`, ...(lacking.length === 0 ? [] : [first]), `  ${command}`];
+}
+
 const STRICT_NOTE = '  That test is strict: it is inconclusive as long as these warnings apply.';
 
 function reportText(report: Report, session: Session): string {
@@ -152,7 +158,7 @@ function reportText(report: Report, session: Session): string {
       ({ message }) => `${outcomeText('inconclusive', session)}: ${maskSecrets(message)}`,
     ),
     ...messagesOf(verdict.warnings ?? []).map((message) => `  warning: ${maskSecrets(message)}`),
-    ...(test === null ? [] : [`Wrote ${test.file}`, `  ${test.command}`]),
+    ...(test === null ? [] : testLines(test)),
     ...(test !== null && verdict.warnings?.some((one) => preventsPass(one, true))
       ? [STRICT_NOTE]
       : []),

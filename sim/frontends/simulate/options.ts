@@ -30,7 +30,10 @@ export interface ProgramOptions {
   readonly hosts?: readonly string[];
   /** How many machines run it; default 1. Two workers are the hosts worker-1 and worker-2. */
   readonly count?: number;
-  /** Its environment variables. It inherits none from the real machine. */
+  /**
+   * Its environment variables. It inherits none from the real machine, but `'${secret:NAME}'`
+   * stands for a variable of the project's `.env`, or else of the test's environment.
+   */
   readonly env?: Readonly<Record<string, string | number | boolean>>;
   /** More variables, each with values of which the run's seed chooses one. */
   readonly vary?: Readonly<Record<string, readonly (string | number | boolean)[]>>;

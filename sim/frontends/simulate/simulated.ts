@@ -46,6 +46,7 @@ import { pathFrom } from './caller.ts';
 import { withServices } from './compose.ts';
 import { SimulationError } from './error.ts';
 import { failureText, namingTest, placesOf, reproduceText } from './failure.ts';
+import { withSecretValues } from './secrets.ts';
 import { withRunKeys } from './short-form.ts';
 import { invalidOptionsError, readOptions, type CheckedOptions } from './read-options.ts';
 import { misspeltNotes, phasesOf, withLateServers } from './phases.ts';
@@ -86,7 +87,8 @@ const folderOf = (caller: string | null) => (caller === null ? process.cwd() : d
 /** The scenario that a test with these options would search. */
 export async function openPrograms(given: unknown, caller: string): Promise<Subject> {
   const folder = folderOf(caller);
-  const filled = await withServices(withRunKeys(given), folder, { warn() {} });
+  const resolved = await withSecretValues(withRunKeys(given), folder);
+  const filled = await withServices(resolved, folder, { warn() {} });
   return (await scenarioOf(readOptions(filled, folder), folder, caller)).subject;
 }
 
@@ -149,7 +151,8 @@ export async function testPrograms(
   const placeOf = placesOf(caller, given);
   const folder = folderOf(caller);
   const { SCHISM_SEED, SCHISM_TIME } = process.env;
-  const filled = await withServices(withRunKeys(given), folder, watcher);
+  const resolved = await withSecretValues(withRunKeys(given), folder);
+  const filled = await withServices(resolved, folder, watcher);
   const options = readOptions(SCHISM_TIME ? withTime(filled, SCHISM_TIME) : filled, folder);
   const seed = options.seed ?? seedOf(SCHISM_SEED);
   const loading = {

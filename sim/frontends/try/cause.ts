@@ -9,6 +9,8 @@ import { subjectOf } from '../../load/run/index.ts';
 import type { SavedFailure } from '../../pipeline/index.ts';
 import { ownLineIn } from '../../report/story/index.ts';
 import { runScenario } from '../../trace/index.ts';
+import { SETTLING_S } from './load.ts';
+import type { Reached } from './reached.ts';
 
 export interface Cause {
   readonly text: string;
@@ -16,9 +18,13 @@ export interface Cause {
   readonly place: string | null;
 }
 
-/** `missingHost`: set if the failure may be only due to a host that exists in production. */
+/**
+ * `reached`: what works once the service has settled.
+ * `missingHost`: set if the failure may be only due to a host that exists in production.
+ */
 export function causeOf(
   saved: SavedFailure,
+  reached: Reached | null,
   signal = 'SIGTERM',
 ): Cause & { readonly missingHost: string | undefined; readonly hasFaults: boolean } {
   const { violation } = saved;
@@ -29,20 +35,47 @@ export function causeOf(
   const hasFaults = (saved.failure.timeline?.faults.length ?? 0) > 0;
   const isUnrelated = !/ENOTFOUND|fetch failed/.test(life?.lastTick.end?.error ?? 'ENOTFOUND');
   const missingHost = hasFaults || isUnrelated ? undefined : hosts.at(-1);
-  return { ...explain(saved, node, end, signal), missingHost, hasFaults };
+  const early = hasFaults || end === null || reached === null ? null : startUpText(end, reached);
+  const when = early ?? whenText(saved.failure.timeline?.faults ?? [], signal);
+  return { ...explain(saved, node, end, { signal, when }), missingHost, hasFaults };
+}
+
+/** Null unless only the time tells the failing run from the one that has reached these. */
+function startUpText({ isEarly, firstRequest }: Ending, reached: Reached): string | null {
+  if (!isEarly) return null;
+  // A process does not report the request at which it has died.
+  if (firstRequest === undefined)
+    return reached.failed.length === 0 ? 'during start-up (later requests succeed)' : null;
+  return reached.succeeded.some((operation) => isRequestOf(operation, firstRequest))
+    ? `when ${firstRequest} arrives during start-up (later it succeeds)`
+    : null;
+}
+
+/** Whether a request such as `GET /orders/7?a=1` is one of `GET /orders/{id}`. */
+function isRequestOf(operation: string, request: string): boolean {
+  const [route, path] = [operation.split('/'), request.replace(/\?.*/s, '').split('/')];
+  const fits = (word: string, i: number): boolean => word.includes('{') || word === path[i];
+  return route.length === path.length && route.every(fits);
 }
 
 interface Ending {
   readonly life: Process;
   /** When its oldest open request arrived, in milliseconds. */
   readonly askedAt: number;
+  readonly firstRequest: string | undefined;
+  /** That request came right after the start and was never answered, or it ended before any. */
+  readonly isEarly: boolean;
 }
 
-function explain(saved: SavedFailure, node: string, ending: Ending | null, signal: string): Cause {
+function explain(
+  saved: SavedFailure,
+  node: string,
+  ending: Ending | null,
+  { signal, when }: Readonly<Record<'signal' | 'when', string>>,
+): Cause {
   const { violation } = saved;
   const { invariant, message } = violation;
   const { request } = (violation.witness ?? {}) as Record<string, string>;
-  const when = whenText(saved.failure.timeline?.faults ?? [], signal);
   if (ending === null) return { text: `${message}, ${when}`, place: null };
   const { life, askedAt } = ending;
   if (invariant === 'service/no-hang') {
@@ -50,7 +83,8 @@ function explain(saved: SavedFailure, node: string, ending: Ending | null, signa
     // Without such a wait, the handler may as well have swallowed an error.
     const place = pending.find(({ since }) => since >= askedAt - 1)?.place ?? null;
     const why = place === null ? '' : ': it waits without a timeout';
-    return { text: `${node} never answers ${request} ${when}${why}`, place };
+    const about = `${request} ${when.replace(`when ${request} `, 'when it ')}`;
+    return { text: `${node} never answers ${about}${why}`, place };
   }
   const end = life.lastTick.end;
   if (invariant === 'service/graceful-shutdown') {
@@ -92,19 +126,28 @@ function lifeAtEnd(
   let life: Process | null = null;
   let world: World;
   let arrivals = new Map<number, number>();
+  let first: { id: number; text: string; atUs: number; isAnswered: boolean } | undefined;
   const observer = {
     begin: (begun: World) => void (world = begun),
     afterEvent() {
       const state = programOn(world.nodes.find((one) => one.id === id));
       life = state?.life ?? life;
-      const open = state?.life.lastTick.requests.filter(({ outcome }) => outcome === 'open') ?? [];
+      const requests = state?.life.lastTick.requests ?? [];
+      for (const one of requests) {
+        first ??= { ...one, atUs: world.now, isAnswered: false };
+        if (one.id === first.id && typeof one.outcome === 'number') first.isAnswered = true;
+      }
+      const open = requests.filter(({ outcome }) => outcome === 'open');
       arrivals = new Map(open.map((one) => [one.id, arrivals.get(one.id) ?? world.now / 1000]));
       hosts.push(...(state?.life.lastTick.unknownHosts ?? []));
     },
   };
   const run = runScenario(prepared, { observers: [observer] });
   const isSame = run.violation?.invariant === violation.invariant;
-  return isSame && life !== null ? { life, askedAt: Math.min(...arrivals.values()) } : null;
+  if (!isSame || life === null) return null;
+  const atUs = (first?.atUs ?? violation.at) - run.world.readyAt;
+  const isEarly = first?.isAnswered !== true && atUs < SETTLING_S * 1e6;
+  return { life, askedAt: Math.min(...arrivals.values()), firstRequest: first?.text, isEarly };
 }
 
 const EVENTS: Readonly<Record<string, (names: string, signal: string) => string>> = {

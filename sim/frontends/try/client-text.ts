@@ -1,23 +1,13 @@
 /** The source of the client: its login, and a function for each of its flows. */
+import { ClientVariables } from './client-variables.ts';
 import type { Action, Flow } from './flows.ts';
 import { indent, indented, literal, member, quote, template, WIDTH } from './literals.ts';
 import type { Piece } from './literals.ts';
 import type { Account } from './login.ts';
-import { READERS, secretSplitter } from './secrets.ts';
+import { READERS, secretSplitter, type Secret } from './secrets.ts';
 import { formFields, isOrder, partsOf, referencesIn, SHARED_KEY } from './steps.ts';
 import type { Reference, Step } from './steps.ts';
 import type { Headers } from './visitor.ts';
-
-/** The last one is for a secret that the user still has to add to `.env`. */
-const ALL_READERS = {
-  ...READERS,
-  envSecret: [
-    "const envSecret = (name = '') => {",
-    "  if (envFile('.env', name) === '') throw new Error('set ' + name + ' in .env');",
-    "  return envFile('.env', name);",
-    '};',
-  ],
-};
 
 export interface Plan {
   readonly origin: string;
@@ -27,43 +17,25 @@ export interface Plan {
   readonly flows: readonly Flow[];
 }
 
-interface Client {
-  /** What runs. It takes a secret that no file has from its environment. */
-  readonly source: string;
-  /** What a test gets: the same, but it reads such a secret from `.env`. */
-  readonly shown: string;
-}
-
 /** `names`: the variables that hold the values of references, by their code. */
 type Write = (text: string, names?: ReadonlyMap<string, string>) => string;
 
-/**
- * `root`: the folder of the project, as the clients see it. `variables` gets a name for each secret
- * that no file has.
- */
-export function clientOf(plan: Plan, root: string, variables = new Map<string, string>()): Client {
+/** `root`: the folder of the project, as the clients see it. `variables` learns what they need. */
+export function clientOf(plan: Plan, root: string, variables = new ClientVariables()): string {
   const split = secretSplitter(root, quote);
-  const withUnread = (unread: (text: string) => Piece) =>
-    clientText(plan, (text, names) => {
-      const pieces = partsOf(text).flatMap((part): Piece[] => {
-        if (typeof part !== 'string') {
-          return isOrder(part) ? [] : [{ code: names?.get(codeOf(part)) ?? codeOf(part) }];
-        }
-        return split(part).map((one) =>
-          typeof one === 'string' ? one : one.code === null ? unread(one.text) : { code: one.code },
-        );
-      });
-      return template(pieces.filter((one) => one !== ''));
+  const readingOf = ({ text, code, variable }: Secret): Piece => {
+    if (variable !== undefined) variables.use(variable);
+    return { code: code ?? `envSecret(${quote(variables.nameOf(text))})` };
+  };
+  return clientText(plan, (text, names) => {
+    const pieces = partsOf(text).flatMap((part): Piece[] => {
+      if (typeof part !== 'string') {
+        return isOrder(part) ? [] : [{ code: names?.get(codeOf(part)) ?? codeOf(part) }];
+      }
+      return split(part).map((one) => (typeof one === 'string' ? one : readingOf(one)));
     });
-  const nameOf = (secret: string): string => {
-    const name = variables.get(secret) ?? `TEST_SECRET_${variables.size + 1}`;
-    variables.set(secret, name);
-    return name;
-  };
-  return {
-    source: withUnread((secret) => ({ code: `process.env.${nameOf(secret)}` })),
-    shown: withUnread((secret) => ({ code: `envSecret(${quote(nameOf(secret))})` })),
-  };
+    return template(pieces.filter((one) => one !== ''));
+  });
 }
 
 /** With `isCareful`, a value that is missing on the way gives undefined. */
@@ -93,11 +65,9 @@ function clientText(plan: Plan, write: Write): string {
     (declarations.length > 0 ? '\n' : '') + pickText(written.map(({ choice }) => choice)),
   ].join('\n');
   const uses = (name: string) => new RegExp(`(?<![\\w.])${name}\\(`).test(body);
-  // Each reader needs those before it.
-  const last = Object.keys(ALL_READERS).findLastIndex(uses);
-  const readers = Object.values(ALL_READERS)
-    .slice(0, last + 1)
-    .flat();
+  const readers = Object.entries(READERS).flatMap(([name, lines]) =>
+    uses(name) || (name === 'fileText' && uses('envFile')) ? lines : [],
+  );
   const tools = ['http', 'pick', 'unique'].filter(uses).join(', ');
   return `async client({ ${tools} }) {\n${indent([...readers, body].join('\n'))}\n}`;
 }

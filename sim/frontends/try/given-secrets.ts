@@ -15,10 +15,12 @@ export const placeOfSecret = (text: string): string =>
   places.get(text) ?? 'a value of your requests';
 
 function remember(name: string, value: string): void {
-  const pieces = value.replace(/^(?:bearer|basic|token) +/i, '').split('{{key}}');
+  const [scheme = ''] = /^(?:bearer|basic|token) +/i.exec(value) ?? [];
+  const pieces = value.slice(scheme.length).split('{{key}}');
+  const without = scheme && `, without "${scheme.trim()}"`;
   for (const form of pieces.flatMap((piece) => Object.values(formsOf(piece)))) {
     const isEncoded = !pieces.includes(form);
-    places.set(form, `${isEncoded ? 'encoded ' : ''}value of ${name}`);
+    places.set(form, `${isEncoded ? 'encoded ' : ''}value of ${name}${without}`);
   }
   // No variable can have this name, so no file refers to it.
   rememberSecrets(secretsAmong(pieces.map((piece) => ['a secret', piece])));

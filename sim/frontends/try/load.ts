@@ -40,7 +40,7 @@ export interface Load extends Plan {
 }
 
 /** Many services listen while they still create their tables. */
-const WARM_UP_S = 2;
+export const SETTLING_S = 2;
 
 const NO_SERVER = /ECONNREFUSED (?:127\.0\.0\.1|::1):\d+|Unknown database|Access denied for user/;
 /** The driver of MongoDB tries for 30 s. */
@@ -68,8 +68,8 @@ export async function planLoad(
   const offer = offerOf(probe, target, asked, wishes);
   const visitor = new Visitor(probe, origin, asked.headers);
   visitor.choices = offer.choices;
-  probe.wait(WARM_UP_S);
-  const warmUpS = probe.hasDefined ? WARM_UP_S : 0;
+  probe.wait(SETTLING_S);
+  const warmUpS = probe.hasDefined ? SETTLING_S : 0;
   const visit = visitAll(visitor, target, offer, asked);
   const { entry, health, urls, explored } = visit;
   const { account } = entry;

@@ -1,4 +1,4 @@
-/** A client sends secrets as they are, but its source only says which file has them. */
+/** A client sends secrets as they are, but its source only says where they are. */
 import { readFileSync } from 'node:fs';
 import { parseEnv } from 'node:util';
 import {
@@ -15,12 +15,17 @@ export interface Secret {
   readonly text: string;
   /** The expression that gives this text; null if no file of the project has it plainly. */
   readonly code: string | null;
+  /** The variable of the project's `.env` that the expression reads. */
+  readonly variable?: string | undefined;
 }
+
+type Reading = Omit<Secret, 'text'>;
 
 type Quote = (text: string) => string;
 
 /** The lines that `Secret.code` needs. They suit both module systems, and TypeScript too. */
 export const READERS = {
+  envSecret: ["const envSecret = (name = '') => process.env[name] ?? '';"],
   fileText: [
     "const { readFileSync } = process.getBuiltinModule('node:fs');",
     "const fileText = (file = '') => readFileSync(file, 'utf8').trim();",
@@ -32,21 +37,27 @@ export const READERS = {
 };
 
 /** The expression for each value that a client can read. `root`: the folder that it sees. */
-function readable(root: string, quote: Quote): Map<string, string> {
-  const entries = knownSecrets().files.flatMap((path): [string, string][] => {
+function readable(root: string, quote: Quote): Map<string, Reading> {
+  const entries = knownSecrets().files.flatMap((path): [string, Reading][] => {
     const file = relativePath(root, path);
     if (leadsOutside(file) || !isFile(path)) return [];
     // Exactly as the client will read it.
     const text = readFileSync(path, 'utf8').trim();
-    const variables = Object.entries(parseEnv(text)).flatMap(([name, value = '']) => {
-      const code = `envFile(${quote(file)}, ${quote(name)})`;
-      const password = URL.parse(value)?.password ?? '';
-      return [
-        [password, `new URL(${code}).password`] as [string, string],
-        [value, code] as [string, string],
-      ];
-    });
-    return [...variables, [text, `fileText(${quote(file)})`]];
+    const variables = Object.entries(parseEnv(text)).flatMap(
+      ([name, value = '']): [string, Reading][] => {
+        // Without `.env`, `simulate` takes the environment, or names what is missing.
+        const variable = file === '.env' ? name : undefined;
+        const code = variable
+          ? `envSecret(${quote(name)})`
+          : `envFile(${quote(file)}, ${quote(name)})`;
+        const password = URL.parse(value)?.password ?? '';
+        return [
+          [password, { code: `new URL(${code}).password`, variable }],
+          [value, { code, variable }],
+        ];
+      },
+    );
+    return [...variables, [text, { code: `fileText(${quote(file)})` }]];
   });
   return new Map(entries);
 }
@@ -54,9 +65,9 @@ function readable(root: string, quote: Quote): Map<string, string> {
 /** Returns a function that splits a text into its secrets and what is between them. */
 export function secretSplitter(root: string, quote: Quote): (text: string) => (string | Secret)[] {
   const codes = readable(root, quote);
-  const all = new Map<string, string | null>();
+  const all = new Map<string, Reading>();
   for (const value of knownSecrets().values) {
-    const code = codes.get(value);
+    const { code, variable } = codes.get(value) ?? {};
     const { plain, json, component, form, query, path, uri } = formsOf(value);
     // Where two forms are equal, the later and simpler expression wins.
     const forms = [
@@ -69,7 +80,8 @@ export function secretSplitter(root: string, quote: Quote): (text: string) => (s
       [plain, `${code}`],
     ] as const;
     for (const [text, expression] of forms.filter(([one]) => one !== '')) {
-      all.set(text, code === undefined ? (all.get(text) ?? null) : expression);
+      if (code !== undefined) all.set(text, { code: expression, variable });
+      else if (!all.has(text)) all.set(text, { code: null });
     }
   }
   if (all.size === 0) return (text) => [text];
@@ -81,5 +93,7 @@ export function secretSplitter(root: string, quote: Quote): (text: string) => (s
     );
   const any = new RegExp(`(${patterns.join('|')})`);
   return (whole) =>
-    whole.split(any).map((text, i) => (i % 2 === 0 ? text : { text, code: all.get(text) ?? null }));
+    whole
+      .split(any)
+      .map((text, i) => (i % 2 === 0 ? text : { text, code: null, ...all.get(text) }));
 }

@@ -26,7 +26,7 @@ import {
 import type { TestRunner } from '../../support/test-runner/index.ts';
 import { causeOf } from './cause.ts';
 import { clientOf } from './client-text.ts';
-import { placeOfSecret } from './given-secrets.ts';
+import { ClientVariables } from './client-variables.ts';
 import type { Wanted } from './project.ts';
 import type { Reached } from './reached.ts';
 import { dataChecksOf, stagesOf, type Stage } from './stages.ts';
@@ -74,7 +74,12 @@ export interface Report {
   /** The service checks that no stage exercised. */
   untested: readonly string[];
   readonly findings: Finding[];
-  test: { readonly file: string; readonly command: string } | null;
+  test: {
+    readonly file: string;
+    readonly command: string;
+    /** The variables that the user must set before it runs, each with what it stands for. */
+    readonly variables: Readonly<Record<string, string>>;
+  } | null;
 }
 
 /** A report in the making, with the reasons of all stages. */
@@ -175,12 +180,8 @@ async function work(
     // The type of the written test's options knows `linux` only in this form.
     ...(machine && { machine: machine === 'linux' ? { linux: true } : machine }),
   };
-  const variables = new Map<string, string>();
-  const { source, shown } = clientOf(load, clientRoot(file), variables);
-  if (variables.size > 0) {
-    const places = [...variables].map(([secret, name]) => `${name} (${placeOfSecret(secret)})`);
-    say(`  the test holds no credentials: set ${places.join(', ')} in .env`);
-  }
+  const variables = new ClientVariables();
+  const source = clientOf(load, clientRoot(file), variables);
   const { stopSignal } = project.apps.find(({ name }) => name === service) ?? {};
   // A run has to outlast the warm-up that follows a restart.
   const restartS = ready === null ? 0 : WARM_UP_S;
@@ -205,12 +206,12 @@ async function work(
         regressions: folderOf(stage, options.regressions, file),
       }),
     };
-    const client = new ClientSource(apart?.source ?? source);
+    const client = new ClientSource(apart ?? source);
     const seconds = Math.ceil(((timeMs ?? 0) * runs) / options.runs / 1000);
     const limit = timeMs === null ? { requireAllRuns: true } : { time: `${seconds}s` };
     const flags = { seed: options.seed, signal, strict, maxFailures, out: out && `${out}/` };
     const given = {
-      ...withClientEnv(shared, variables),
+      ...withClientEnv(shared, variables.values),
       skip,
       client,
       ...changed,
@@ -239,7 +240,7 @@ async function work(
       isUnbroken = !tested.covered.faults['break'];
     const comment = found === null ? undefined : `schism try found: ${found.message}`;
     const seed = found && { seed: found.seed };
-    tests.push({ title, comment, options: { ...changed, ...seed }, client: apart?.shown });
+    tests.push({ title, comment, options: { ...changed, ...seed }, client: apart });
     // Without any fault, both stages meet the same bug.
     for (const finding of findings) {
       const isKnown = report.findings.some(
@@ -256,14 +257,13 @@ async function work(
   }
   const { outcome } = combined(report, signal);
   if (outcome !== 'passed' && outcome !== 'failed') return;
-  writeNew(file, testText(runner, shared, shown, tests));
-  report.test = { file, command: testCommand(runner, file) };
+  writeNew(file, testText(runner, withClientEnv(shared, variables.references), source, tests));
+  report.test = { file, command: testCommand(runner, file), variables: variables.lacking };
 }
 
-/** Gives the clients the secrets that no file has, so that their saved code needs none. */
-function withClientEnv(options: { programs?: unknown }, variables: ReadonlyMap<string, string>) {
-  if (variables.size === 0) return options;
-  const env = Object.fromEntries([...variables].map(([secret, name]) => [name, secret]));
+/** Gives the clients their secrets, so that their code has none. */
+function withClientEnv(options: { programs?: unknown }, env: Readonly<Record<string, string>>) {
+  if (Object.keys(env).length === 0) return options;
   const programs = { ...(options.programs as object) };
   const name = 'client' in programs ? 'clients' : 'client';
   return { ...options, programs: { ...programs, [name]: { run: CLIENT, count: 2, env } } };
@@ -335,7 +335,7 @@ function findingIn(
   answered: readonly string[],
   signal?: string,
 ): Finding | null {
-  const { text, place, missingHost, hasFaults } = causeOf(saved, signal);
+  const { text, place, missingHost, hasFaults } = causeOf(saved, report.reached, signal);
   if (missingHost !== undefined || (!hasFaults && answered.length > 0)) {
     const why =
       missingHost === undefined

@@ -48,6 +48,7 @@ export {
   passwordsIn,
   rememberSecrets,
   rememberSecretsInTest,
+  declareSecrets,
 } from './secrets.ts';
 export { formsOf, knownSecrets, patternOf, rememberSecretFile } from './secrets.ts';
 export { isPassword, rememberSettings } from './secrets.ts';

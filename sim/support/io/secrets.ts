@@ -34,6 +34,8 @@ const BASIC = /(\bBasic )([a-z\d+/]+=*)(…?)/gi;
 const known = new Set<string>();
 /** Those that a test itself has in its text, which `try` need not read from a file. */
 const inTests = new Set<string>();
+/** The values of the variables that a test has declared secret, whatever their names. */
+const declared = new Set<string>();
 const files = new Set<string>();
 /** A text may be cut anywhere, so this much of the beginning of a secret is masked too. */
 const BEGINNING = 12;
@@ -139,6 +141,7 @@ export function tokensIn(value: string): string[] {
 export function credentials(): string[] {
   return secretVariables.all().filter((secret) => {
     const source = sources.get(secret);
+    if (declared.has(secret)) return true;
     return source === undefined || source.part !== '' || isSecretName(source.name);
   });
 }
@@ -149,6 +152,12 @@ export function rememberSecrets(secrets: Iterable<string>): void {
 
 export function rememberSecretsInTest(secrets: Iterable<string>): void {
   for (const one of secrets) inTests.add(one);
+}
+
+export function declareSecrets(variables: Iterable<readonly [name: string, value: string]>): void {
+  const secrets = secretsAmong(variables);
+  rememberSecretsInTest(secrets);
+  for (const one of secrets) declared.add(one);
 }
 
 /** A short password counts too, unless it is a plain word or number that a story may need. */

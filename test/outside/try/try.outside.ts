@@ -77,6 +77,18 @@ test.each([
   expect((await cli(['replay', findings[0]?.trace ?? ''])).out).toContain('the same run');
 });
 
+test.each([
+  ['if (isReady) out.end()', 'never answers GET /a when it arrives during start-up'],
+  ['out.end(isReady.valueOf() && "")', 'exits during start-up'],
+])('a failure during start-up is told as such: %s', async (handler, message) => {
+  const app = `let isReady;
+    setTimeout(() => (isReady = true), 1500);
+    require('node:http').createServer((_, out) => { ${handler} }).listen(3000);`;
+  enter({ 'app.js': app });
+  const { findings } = await reportOf('/a');
+  expect(findings[0]?.message).toContain(message);
+});
+
 test('no secret is printed or written', async () => {
   const app = `require('node:http').createServer((request, response) => {
     if (request.method === 'POST') throw new Error('bad ' + process.env.API_TOKEN);
@@ -101,7 +113,7 @@ test('a key of .env is sent as it is, and the test reads it from there', async (
   unlinkSync('node_modules');
   const { requests, code } = await reportOf(`/a?key=${PASSWORD}`);
   expect([requests['401'], code]).toEqual([undefined, 0]);
-  expect(readFileSync('app.sim.test.mjs', 'utf8')).toContain("envFile('.env', 'API_TOKEN')");
+  expect(readFileSync('app.sim.test.mjs', 'utf8')).toContain("envSecret('API_TOKEN')");
 });
 
 test.each([
