@@ -12,6 +12,16 @@ test('numbers, tables and missing values are converted as in Redis', async () =>
   });
 });
 
+test('a script gets replies in its own protocol, and not in that of its client', async () => {
+  await withRedis(async ({ redis }) => {
+    await redis.call('HELLO', 3);
+    await redis.zadd('set', 7, 'a');
+    const length = 'return #redis.call("zrange", "set", 0, -1, "withscores")';
+    expect(await redis.eval(length, 0)).toBe(2);
+    expect(await redis.eval(`redis.setresp(3) ${length}`, 0)).toBe(1);
+  });
+});
+
 test('an uncaught command error ends a script and names its line', async () => {
   await withRedis(async ({ redis }) => {
     await redis.set('word', 'x');

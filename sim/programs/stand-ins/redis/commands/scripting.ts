@@ -81,9 +81,16 @@ function run(call: Call, script: Script, count: string, words: readonly string[]
   const memory = new ScriptMemory(script.source);
   const host: Host = {
     call(args) {
-      const reply = callFrom(call, readOnly, memory, args);
-      noteCommand(server, client, args, reply);
-      return reply;
+      // Replies have the shapes of the script's protocol, whichever the client has chosen.
+      const { version } = client;
+      client.version = host.version;
+      try {
+        const reply = callFrom(call, readOnly, memory, args);
+        noteCommand(server, client, args, reply);
+        return reply;
+      } finally {
+        client.version = version;
+      }
     },
     log: (_level, text) => console.log(text),
     version: 2,
