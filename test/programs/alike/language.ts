@@ -86,6 +86,12 @@ export const language: Cases = asCases('language', {
     const key = crypto.createSecretKey('secret', 'utf8').toCryptoKey(algorithm, false, ['sign']);
     return Buffer.from(await crypto.subtle.sign('HMAC', key, Buffer.from('a'))).toString('hex');
   },
+  async 'public key of a web key'() {
+    const algorithm = { name: 'ECDSA', namedCurve: 'P-256' };
+    const { privateKey } = await crypto.subtle.generateKey(algorithm, false, ['sign']);
+    const key = await crypto.subtle.getPublicKey(privateKey, ['verify']);
+    return [key.type, key.algorithm.name, key.extractable, key.usages];
+  },
   zstd: async () =>
     String(await promisify(zlib.zstdDecompress)(await promisify(zlib.zstdCompress)('abc'))),
   'cloned response': () => new Response(ReadableStream.from([Buffer.from('a')])).clone().text(),

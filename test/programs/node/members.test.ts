@@ -77,9 +77,33 @@ slow('no member of a module is absent', async () => {
   expect(absent).toEqual([]);
 });
 
+slow('every way to read the date gives the simulated one', async () => {
+  const { said } = await runPrograms({
+    one: `const now = 'Temporal.Now.instant().toString()';
+      console.log(eval(now), require('vm').runInNewContext(now));
+      console.log(Temporal.Now.instant().toLocaleString().replace(/\\s/g, ' '));
+      const format = new Intl.DateTimeFormat();
+      console.log(format.format(), format.formatToParts().at(-1).value);
+      console.log(require('crypto').randomUUIDv7().slice(0, 13));`,
+  });
+  expect(said).toEqual([
+    'one: 2026-01-01T00:00:00Z 2026-01-01T00:00:00Z',
+    'one: 1/1/2026, 12:00:00 AM',
+    'one: 1/1/2026 2026',
+    'one: 019b76da-a800',
+  ]);
+});
+
 test.each([
   [`require('tls').createSecureContext({ crl: 'x' })`, 'the option crl of TLS'],
   [`new (require('tls').TLSSocket)().getFinished()`, 'TLSSocket.getFinished'],
+  [`require('util').debounce(() => {}, 1)`, 'util.debounce'],
+  [`require('zlib').ZipFile.openSync('a.zip')`, 'zlib.ZipFile.openSync'],
+  [
+    `require('http').setGlobalProxyFromEnv({ HTTP_PROXY: 'http://a' })`,
+    'http.setGlobalProxyFromEnv',
+  ],
+  [`require('crypto').subtle.digest('SHA3-256', Buffer.of()).catch(() => {})`, 'of crypto.subtle'],
   [`require('v8').writeHeapSnapshot()`, 'v8.writeHeapSnapshot'],
   [
     `require('readline').createInterface({ input: process.stdin, terminal: true })`,

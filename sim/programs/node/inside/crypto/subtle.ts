@@ -88,6 +88,13 @@ export class CryptoKey {
   get [Symbol.toStringTag](): string {
     return 'CryptoKey';
   }
+  toPublic(usages: readonly string[]): CryptoKey {
+    if (this.type === 'private') {
+      return new CryptoKey(crypto.createPublicKey(this.#object), this.algorithm, true, usages);
+    }
+    const name = this.type === 'secret' ? 'NotSupportedError' : 'InvalidAccessError';
+    throw new DOMException('key must be a private key', name);
+  }
   /** Returns the underlying key. Throws if it does not permit this usage. */
   open(usage: string): KeyObject {
     if (usage === 'export' ? this.extractable : this.usages.includes(usage)) return this.#object;
@@ -242,6 +249,7 @@ const atOnce = {
       privateKey: new CryptoKey(key, named, extractable, secret),
     };
   },
+  getPublicKey: (key: CryptoKey, usages: readonly string[]) => key.toPublic(usages),
   sign(named: Named, key: CryptoKey, data: Bytes) {
     if (key.type === 'secret') return hmac(key, 'sign', data);
     const { hash, how } = signing(named, key, 'sign');
@@ -288,7 +296,7 @@ export class SubtleCrypto {
   [method: string]: unknown;
   static readonly supports = refusing('SubtleCrypto', 'supports', USE_CRYPTO)['supports'];
 }
-const WITH_KEMS = 'encapsulateBits encapsulateKey decapsulateBits decapsulateKey getPublicKey';
+const WITH_KEMS = 'encapsulateBits encapsulateKey decapsulateBits decapsulateKey';
 Object.assign(SubtleCrypto.prototype, refusing('crypto.subtle', WITH_KEMS, USE_CRYPTO));
 
 export const subtle = new SubtleCrypto();

@@ -43,13 +43,18 @@ import { SimulatedBlob, SimulatedFile } from '../web/blob.ts';
 import { webStreams } from './web.ts';
 
 const real = { constants, events, path, querystring, stream, url, util };
-const ARCHIVES =
-  'ZipEntry ZipFile ZipBuffer createZipArchive createZipArchiveSync zipFiles ' +
-  'getMaxZipContentSize setMaxZipContentSize';
-const zlibModule = withReplaced(
-  zlib,
-  refusing('zlib', ARCHIVES, 'ZIP archives use the real clock and the real files'),
-);
+const ARCHIVES = 'ZIP archives use the real clock and the real files';
+const refusedClass = (name: string, statics: string): object =>
+  Object.assign(
+    refusing('zlib', name, ARCHIVES)[name] as object,
+    refusing(`zlib.${name}`, statics, ARCHIVES),
+  );
+const zlibModule = withReplaced(zlib, {
+  ZipEntry: refusedClass('ZipEntry', 'create createStream createSymlink createSync read'),
+  ZipFile: refusedClass('ZipFile', 'open openSync'),
+  ...refusing('zlib', 'ZipBuffer createZipArchive createZipArchiveSync zipFiles', ARCHIVES),
+  ...refusing('zlib', 'getMaxZipContentSize setMaxZipContentSize', ARCHIVES),
+});
 
 function withAssertions(original: object): object {
   const call = original as (...given: unknown[]) => void;
