@@ -3,7 +3,12 @@ import { Redis } from 'ioredis';
 import Redlock from 'redlock';
 import { observe } from 'schism/observe';
 
-const server = new Redis({ host: 'redis', disableClientInfo: true, enableReadyCheck: false });
+const server = new Redis({
+  host: 'redis',
+  protocol: 2,
+  disableClientInfo: true,
+  enableReadyCheck: false,
+});
 const sleep = (ms: number) => new Promise((done) => setTimeout(done, ms));
 const locks = new Redlock([server]);
 

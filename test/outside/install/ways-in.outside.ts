@@ -28,10 +28,9 @@ async function installed(manager: Manager, source: 'tarball' | 'git') {
   const filled = (text: string) =>
     text
       .replace('/path/to/schism-0.15.0.tgz', sources.tarball)
-      .replace(/git\+https:\S+/, sources.git);
+      .replace(/git\+https:[^\s']+/, sources.git);
   const [pnpmSettings = '', yarnSettings = ''] = blocks(page, 'yaml');
-  if (manager === 'pnpm' && source === 'git')
-    project.write('pnpm-workspace.yaml', filled(pnpmSettings));
+  if (manager === 'pnpm') project.write('pnpm-workspace.yaml', filled(pnpmSettings));
   // Yarn has a registry of its own by default.
   if (manager === 'yarn 1') project.env['YARN_REGISTRY'] = registry;
   if (manager === 'yarn 4') {
