@@ -3,7 +3,7 @@
 
 import { execSync } from 'node:child_process';
 import { appendFileSync, chmodSync, cpSync, readFileSync, renameSync, rmSync } from 'node:fs';
-import { join, posix, relative } from 'node:path';
+import { dirname, join, posix, relative } from 'node:path';
 import { build } from 'esbuild';
 import { licencesOf, readSources, writeLoader } from './bundle/bundle.mjs';
 import { currentBundle } from './bundle/current.mjs';
@@ -40,7 +40,8 @@ async function writeModules(names) {
   const specifier = /((?:^(?:import|export|\}).* from |^import |\bimport\()"\.[^"]*)\.ts"/gm;
   for (const { path, text } of outputFiles) {
     const linked = text.replaceAll(specifier, '$1.js"');
-    write(path, linked.replaceAll('from "fast-check"', `from "${OWN_FAST_CHECK}"`));
+    const own = relative(dirname(path), join(dist, OWN_FAST_CHECK)).replaceAll('\\', '/');
+    write(path, linked.replaceAll('from "fast-check"', `from "${own}"`));
   }
 }
 

@@ -59,10 +59,26 @@ export async function writeBundle(folder) {
   const hooks = join(root, 'scripts/bundle/hooks.mjs');
   await writeLoader(folder, { modules: root, extension: '.ts', hooks });
   const file = join(folder, 'bundle.cjs');
-  const inputs = await bundle(file, readSources());
+  const inputs = [...(await bundle(file, readSources())), ...(await bundleFastCheck(folder))];
   write(join(folder, 'bundle.licences.txt'), licencesOf(inputs));
   const code = readFileSync(file, 'latin1');
   writeEntries(folder, (name) => exportsIn(code, name));
+}
+
+/**
+ * Schism's own fast-check is no dependency, because pnpm would take that for the peer.
+ * @param {string} folder
+ * @returns {Promise<string[]>} the files in it
+ */
+async function bundleFastCheck(folder) {
+  const { metafile } = await build({
+    ...common,
+    stdin: { contents: "export * from 'fast-check';", resolveDir: root },
+    format: 'esm',
+    outfile: join(folder, OWN_FAST_CHECK),
+    metafile: true,
+  });
+  return Object.keys(metafile.inputs);
 }
 
 /**
@@ -117,8 +133,7 @@ async function bundle(outfile, sources) {
     sourcesContent: false,
     legalComments: 'none',
     mainFields: ['module', 'main'],
-    alias: { 'fast-check': OWN_FAST_CHECK },
-    external: ['esbuild', OWN_FAST_CHECK, 'open', 'tsx', ...Object.keys(peerDependencies)],
+    external: ['esbuild', 'open', 'tsx', ...Object.keys(peerDependencies)],
     plugins: [adapted(sources, having(/\bimport\.meta\b/))],
     supported: { 'dynamic-import': false },
     define: { 'import.meta': '__meta', 'globalThis.__zod_globalConfig': '__zodConfig' },

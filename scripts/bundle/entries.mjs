@@ -8,8 +8,8 @@ export const root = join(import.meta.dirname, '../..');
 /** Production code imports this, so it stays a module of its own. It has no state. */
 export const OBSERVE = 'sim/programs/node/observe';
 
-/** The built code runs this pinned copy of fast-check. Only its types are of the user's copy. */
-export const OWN_FAST_CHECK = 'fast-check-4';
+/** The built code runs the fast-check in this file. Only its types are of the user's copy. */
+export const OWN_FAST_CHECK = 'fast-check.mjs';
 
 /** Its `installIn` lets the user's copy of fast-check judge properties. */
 export const PLUGIN = 'sim/frontends/property/plugin';

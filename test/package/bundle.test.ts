@@ -26,7 +26,7 @@ const caches = () => readdirSync(folder).filter((name) => name.endsWith('.cache'
 
 slow('import and require give one copy, which has its own fast-check', () => {
   const said = run(`
-    const { Arbitrary } = require('fast-check-4');
+    const { Arbitrary } = require('./fast-check.mjs');
     const { schedules, subject } = await import('./sim/api/property.mjs');
     const { simulate } = await import('./sim/index.mjs');
     const { check } = await import('./sim/api/history.mjs');

@@ -3,7 +3,7 @@ import { framesIn, inSource, isInOurs } from '../../support/package/index.ts';
 
 /** Enough for the frames of Schism and of fast-check, and then those of the test. */
 const MOST_FRAMES = 30;
-export const OF_FAST_CHECK = /[\\/]node_modules[\\/]fast-check(?:-\d+)?[\\/]/;
+export const OF_FAST_CHECK = /[\\/](?:node_modules[\\/]fast-check[\\/]|fast-check\.mjs$)/;
 /** A frame without a file of a user: in Node, or in a function such as `Array.forEach`. */
 const OF_NODE = /^ +at (?:.* \()?(?:node:|<anonymous>|index \d+)/;
 

@@ -68,13 +68,14 @@ export class Loader implements Bundle {
 
   /** Loads a large package on first use. The proxy is a prototype, which esbuild keeps. */
   private external(name: string): unknown {
-    if (!['esbuild', 'fast-check-4'].includes(name)) return this.require(name);
+    if (!['esbuild', 'fast-check'].includes(name)) return this.require(name);
+    const file = name === 'fast-check' ? './fast-check.mjs' : name;
     let exports: object | undefined;
     const get = (_target: object, key: string | symbol): unknown => {
       // The key of every cache on disk has esbuild's version.
       if (key === 'version')
         return Reflect.get(this.require(`${name}/package.json`) as object, key);
-      exports ??= this.require(name) as object;
+      exports ??= this.require(file) as object;
       return Reflect.get(exports, key);
     };
     return Object.create(new Proxy({}, { get }));

@@ -3,10 +3,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import mqtt from 'mqtt';
 import { observe } from 'schism/observe';
 
+// With `resubscribe`, MQTT.js does not send a subscription that it believes to have.
+const options = { clean: false, keepalive: 2, connectTimeout: 2000, resubscribe: false };
 const open = (clientId: string) =>
-  mqtt
-    .connect('mqtt://broker', { clientId, clean: false, keepalive: 2, connectTimeout: 2000 })
-    .on('error', () => {});
+  mqtt.connect('mqtt://broker', { clientId, ...options }).on('error', () => {});
 const [reader, writer] = [open('reader'), open('writer')];
 const acknowledged: string[] = [];
 const received = new Set<string>();
@@ -19,8 +19,7 @@ reader.on('message', (_topic, payload) => {
   received.add(payload.toString());
   show();
 });
-// MQTT.js does not send a subscription that it believes to have, unless it is told to.
-const subscribe = () => reader.subscribeAsync({ numbers: { qos: 2 }, resubscribe: true } as never);
+const subscribe = () => reader.subscribeAsync('numbers', { qos: 2 });
 while (!(await subscribe().then(Boolean, () => false))) await sleep(500);
 while (acknowledged.length < 20) {
   const number = String(acknowledged.length);
