@@ -145,8 +145,10 @@ describe.each([...regressionFolders])('each regression file in %s', (folder) => 
   slow('is tried, and leads to its bug unless that was ours', async () => {
     const copy = newFolder();
     cpSync(folder, copy, { recursive: true });
-    const flags = ['--seed', '2', '--runs', '1', '--jobs', '1', '--out', `${newFolder()}/`];
     const isOurs = OWN_BUGS.includes(folder);
+    // 0.14.0 wrote a schedule that it could not perform itself, so only the search finds this bug.
+    const runs = folder.endsWith('/pbft-lies') ? '200' : '1';
+    const flags = ['--seed', '2', '--runs', runs, '--jobs', '1', '--out', `${newFolder()}/`];
     const codes = isOurs ? [0, 1, 3] : [1];
     const { err } = await exitsWith(codes, 'search', scenario, '--regressions', copy, ...flags);
     expect(err).not.toContain('was not tried');
