@@ -25,7 +25,7 @@ test.each([
   ],
   [
     'a promise from Node itself is refused instead of hanging',
-    `try { await new (require('stream').Readable)()[Symbol.asyncDispose](); } catch {}`,
+    `try { await new (require('assert').Assert)().doesNotReject(Promise.resolve()); } catch {}`,
     /^Node itself made this promise/,
   ],
   [

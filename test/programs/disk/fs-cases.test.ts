@@ -47,6 +47,7 @@ test('every function of Node exists, and only the documented ones are refused', 
     }
     console.log('done');`;
   const { said } = await runPrograms({ one }, { skip: ['programs/nothing-refused'] });
-  const refused = /^one: fs\.(?:promises\.)?(?:glob|mkdtempDisposable|openAsBlobSync)\w* is not/;
+  const refused =
+    /^one: fs\.(?:promises\.)?(?:glob|mkdtempDisposable|mkstemp|openAsBlobSync)\w* is not/;
   expect(said.filter((line) => !refused.test(line))).toEqual(['one: done']);
 });

@@ -1,6 +1,7 @@
 /** HTTP responses that a client has not read, and that still hold something up. */
 import { IncomingMessage, type ClientRequest } from 'node:http';
 import type { Socket } from 'node:net';
+import type { Readable } from 'node:stream';
 import type { Emitters } from './emitters.ts';
 import { keyOf, ownPlace, type Hooks, type Sites } from './hooks.ts';
 
@@ -21,6 +22,11 @@ interface Parser {
   readonly paused?: boolean;
   readonly statusCode: number;
   readonly client: object;
+}
+
+interface Request {
+  readonly method: string;
+  readonly path: string;
 }
 
 export class Responses {
@@ -55,7 +61,7 @@ export class Responses {
   /** Call this after each input. A slow reader is paused most of the time, but makes progress. */
   sample(): void {
     for (const [socket, { bytes }] of this.progress) {
-      const taken = socket.bytesRead - socket.readableLength;
+      const taken = socket.bytesRead - socket.readableLength - bufferedByFetch(socket);
       if (socket.destroyed) this.progress.delete(socket);
       else if (taken !== bytes) this.progress.set(socket, { bytes: taken, at: this.hooks.now });
     }
@@ -81,17 +87,30 @@ export class Responses {
   /** undici buffers a small body and frees its connection. For a larger one its parser pauses. */
   private ofUndici(): UnreadResponse[] {
     return [...this.progress].flatMap(([socket, { at: since }]) => {
-      const parser = field(socket, 'parser') as Parser | null | undefined;
-      if (parser?.paused !== true) return [];
-      const queue = field(parser.client, 'queue') as { method: string; path: string }[] | undefined;
-      const { method, path } = queue?.[field(parser.client, 'running index') as number] ?? {};
-      if (path === undefined) return [];
+      const { parser, request } = pausedOn(socket) ?? {};
+      if (parser === undefined || request === undefined) return [];
+      const { method, path } = request;
       const same = this.fetches.filter(({ url }) => url.replace(/^\w+:\/\/[^/]*\/?/, '/') === path);
       const [place = null, ...others] = new Set(same.map(({ sites }) => ownPlace(sites)));
       const found = { request: `${method} ${path}`, status: parser.statusCode, since };
       return [{ ...found, place: others.length === 0 ? place : null, holdsConnection: true }];
     });
   }
+}
+
+/** The request whose response has filled the buffers of undici. */
+function pausedOn(socket: Socket): { parser: Parser; request: Request | undefined } | null {
+  const parser = field(socket, 'parser') as Parser | null | undefined;
+  if (parser?.paused !== true) return null;
+  const queue = field(parser.client, 'queue') as Request[] | undefined;
+  return { parser, request: queue?.[field(parser.client, 'running index') as number] };
+}
+
+/** A program may take many small chunks from this buffer before undici reads the socket again. */
+function bufferedByFetch(socket: Socket): number {
+  const request = pausedOn(socket)?.request;
+  const handler = request && (field(request, 'handler') as { body?: Readable } | undefined);
+  return handler?.body?.readableLength ?? 0;
 }
 
 /** Each copy of undici has symbols of its own. */
