@@ -6,6 +6,7 @@
 /** Global names that must not occur, each with what to use instead. */
 export const bannedGlobals = new Map([
   ['Date', 'read the virtual clock: effects.now()'],
+  ['Temporal', 'read the virtual clock: effects.now()'],
   ['performance', 'read the virtual clock: effects.now()'],
   ['setTimeout', 'use effects.setTimer'],
   ['setInterval', 'use effects.setTimer, and set it again when it fires'],

@@ -36,6 +36,12 @@ slow('a clock in apply is found, explained, shrunk and replayed', async () => {
   expect((await cli(['replay', join(folder, 'clock-1.msgpack')])).out).toContain('the same run');
 });
 
+slow('Temporal.Now in apply reads the clock of the replica (seed 1)', async () => {
+  const booked = 'state.sold++; state.bookedAt = String(Temporal.Now.plainDateTimeISO());';
+  const { code, out } = await run(variant('temporal', 'state.sold++;', booked));
+  expect([code, out]).toEqual([1, expect.stringMatching(/the\s+clock\s+\(Temporal\.Now\)/)]);
+});
+
 test.each([
   ['right', '', '', 0, 'every sold seat has a holder'],
   ['unowned', 'state.holders[seat] === who', 'true', 1, 'the state became'],

@@ -2,6 +2,7 @@
  * Gives a user's function the clock and randomness of its replica. A function that reads them then
  * differs between replicas, as in production, but the run still reproduces from its seed.
  */
+/// <reference lib="esnext.temporal" />
 import { counted } from '../calls.ts';
 
 export interface Sources {
@@ -26,7 +27,12 @@ export function withSources<Result>(
       used.add(name);
       return read();
     };
-  const now = noting('the clock (Date)', () => EPOCH + Math.floor(sources.now));
+  const epochMs = EPOCH + Math.floor(sources.now);
+  const now = noting('the clock (Date)', () => epochMs);
+  const instant = noting('the clock (Temporal.Now)', () =>
+    Temporal.Instant.fromEpochMilliseconds(epochMs),
+  );
+  const zoned = (zone: Temporal.TimeZoneLike = 'UTC') => instant().toZonedDateTimeISO(zone);
   const date = new Proxy(Date, {
     construct: (real, given) => Reflect.construct(real, given.length > 0 ? given : [now()]) as Date,
     get: (real, name) => (name === 'now' ? now : (Reflect.get(real, name) as unknown)),
@@ -35,6 +41,11 @@ export function withSources<Result>(
     'xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx'.replaceAll('x', () => sources.draw(16).toString(16));
   const patches: readonly (readonly [object, string, unknown])[] = [
     [globalThis, 'Date', date],
+    [Temporal.Now, 'instant', instant],
+    [Temporal.Now, 'zonedDateTimeISO', zoned],
+    [Temporal.Now, 'plainDateTimeISO', (zone?: string) => zoned(zone).toPlainDateTime()],
+    [Temporal.Now, 'plainDateISO', (zone?: string) => zoned(zone).toPlainDate()],
+    [Temporal.Now, 'plainTimeISO', (zone?: string) => zoned(zone).toPlainTime()],
     [Math, 'random', noting('Math.random()', () => sources.draw(RANGE) / RANGE)],
     [performance, 'now', noting('performance.now()', () => sources.now)],
     [crypto, 'randomUUID', noting('crypto.randomUUID()', uuid)],
