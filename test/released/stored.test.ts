@@ -146,7 +146,7 @@ describe.each([...regressionFolders])('each regression file in %s', (folder) => 
     const copy = newFolder();
     cpSync(folder, copy, { recursive: true });
     const isOurs = OWN_BUGS.includes(folder);
-    // 0.14.0 wrote a schedule that it could not perform itself, so only the search finds this bug.
+    // The schedule of this file has never been possible, so only the search finds its bug.
     const runs = folder.endsWith('/pbft-lies') ? '200' : '1';
     const flags = ['--seed', '2', '--runs', runs, '--jobs', '1', '--out', `${newFolder()}/`];
     const codes = isOurs ? [0, 1, 3] : [1];

@@ -10,5 +10,5 @@ export const oneWorker = () =>
     },
     faults: ['kill', 'break'],
     always: { 'one holder': ({ worker }) => worker.filter(({ holding }) => holding).length <= 1 },
-    seed: 44,
+    seed: 6,
   });

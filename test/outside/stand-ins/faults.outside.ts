@@ -12,12 +12,15 @@ import { firstFailure } from '../first-failure.ts';
 /** RUNS and SEED make the search longer, or another one. */
 const { RUNS = '40', SEED = '1' } = process.env;
 
+/** The services send no datagrams, and most look up no names. */
+const HIT_NOTHING = ['duplicate', 'replay-old', 'dns'];
+
 /** Processes are ended only among the services: the client's memory is what checks them. */
 function underFaults(options: SimulateOptions, without: readonly FaultName[] = ['upgrade']) {
   const services = Object.keys(options.programs).filter((name) => name !== 'app');
+  const leftOut = [...without, ...HIT_NOTHING, 'wipe', 'destroy', 'corrupt'];
   const kinds = faultNames.filter(
-    (kind) =>
-      ![...without, 'wipe', 'destroy', 'corrupt', 'clock-bump', 'clock-strobe'].includes(kind),
+    (kind) => ![...leftOut, 'clock-bump', 'clock-strobe'].includes(kind),
   );
   const faults = Object.fromEntries(kinds.map((kind) => [kind, services]));
   return { faults, duration: '40s', time: '30m', runs: +RUNS, seed: +SEED, ...options };
