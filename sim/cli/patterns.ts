@@ -16,7 +16,8 @@ function expand(word: string): string[] {
   if (!/[*?]/.test(word) || existsSync(word)) return [word];
   const path = word.replaceAll(sep, '/');
   const folder = path.slice(0, path.lastIndexOf('/', path.search(/[*?]/)) + 1);
-  const found = globSync(quoted(path.slice(folder.length)), { cwd: folder || '.' });
+  const options = { cwd: folder || '.', followSymlinks: true };
+  const found = globSync(quoted(path.slice(folder.length)), options);
   return found.length === 0 ? [word] : found.toSorted().map((name) => folder + name);
 }
 

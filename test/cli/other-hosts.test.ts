@@ -1,10 +1,11 @@
 /** What differs on other hosts: patterns that no shell expands, drive letters, CRLF and Node. */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { isCommand, isFilePath } from '../../sim/scenario/index.ts';
 import { NODE_BUILD } from '../../sim/support/io/index.ts';
 import { readTrace, textHash, writeTrace, type Trace } from '../../sim/trace/index.ts';
+import { needsSymlinks } from '../helpers/needs.ts';
 import { slow } from '../helpers/slow.ts';
 import { cli, temporaryFolder, tinyScenario } from './harness.ts';
 
@@ -29,6 +30,15 @@ test('commands expand patterns', async () => {
   const none = await cli(['run', join(folder, '*.yml')]);
   expect(none.code).toBe(2);
   expect(none.err).toContain('there is no file');
+});
+
+test('a pattern also matches in a folder that is a link', async () => {
+  needsSymlinks();
+  mkdirSync(join(folder, 'suite-real'));
+  write('suite-real/one.yaml', tinyScenario());
+  symlinkSync(join(folder, 'suite-real'), join(folder, 'suite-link'));
+  const { err } = await cli(['search', join(folder, 'suite-*', 'one.yaml')]);
+  expect(err).toContain('matches 2 files');
 });
 
 test.each(['C:\\My Projects\\a.js', 'c:/a.js', '\\\\host\\share\\a.js'])('%s is a file', (run) => {
