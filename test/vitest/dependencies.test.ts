@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { dependenciesOf } from '../../sim/frontends/vitest/dependencies.ts';
 import { Imports } from '../../sim/frontends/vitest/imports.ts';
+import { matching } from '../../sim/frontends/vitest/named-files.ts';
 import { writeWhole } from '../../sim/support/io/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
@@ -81,4 +82,12 @@ test('watch mode ignores a report that a computed name of a program matches', as
 
 test('a test without Schism is left to Vitest', async () => {
   expect(await dependenciesOf(join(root, 'test/shared.ts'), root, imports)).toBeNull();
+});
+
+const bracketed = join(temporaryFolder(), '[work]');
+
+test('packages and outputs are no sources, also below a folder with brackets', () => {
+  const names = ['src/a.js', 'node_modules/b/b.js', 'src/out/c.js'];
+  for (const name of names) writeWhole(join(bracketed, name), 'new file', '');
+  expect(matching(['**/*.js'], bracketed)).toEqual([join(bracketed, 'src/a.js')]);
 });

@@ -1,6 +1,6 @@
 /** Finds the files that strings name: as paths, in commands, or as services of a Compose file. */
 import { globSync } from 'node:fs';
-import { dirname, isAbsolute, join, resolve } from 'node:path';
+import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { commandFilesIn } from '../../load/registry/index.ts';
 import { isCommand } from '../../scenario/index.ts';
 import { isFile, isFolder } from '../../support/io/index.ts';
@@ -107,9 +107,12 @@ export async function programsNamedBy(
 /** An installed tool, such as one for migrations, finds the project's files in its own way. */
 const isOwnCode = (file: string): boolean => isCode(file) && !isInstalled(file);
 
+/** No pattern can say this: Node puts `cwd` before it, and reads its brackets as wildcards. */
+const isSkipped = (path: string): boolean => ['node_modules', 'out'].includes(basename(path));
+
 export function matching(patterns: readonly string[], cwd: string): string[] {
   if (!isFolder(cwd)) return [];
-  const options = { cwd, followSymlinks: true, exclude: ['**/{node_modules,out}/**'] };
+  const options = { cwd, followSymlinks: true, exclude: isSkipped };
   return globSync(patterns, options)
     .map((path) => resolve(cwd, path))
     .filter((path) => isFile(path));
