@@ -77,6 +77,16 @@ slow('no member of a module is absent', async () => {
   expect(absent).toEqual([]);
 });
 
+slow('call sites name the source, whatever has been compiled before', async () => {
+  for (const line of [1, 2]) {
+    const { said } = await runPrograms({
+      one: `${'\n'.repeat(line - 1)}const [site] = require('util').getCallSites();
+        console.log(site.scriptName, site.lineNumber - ${line});`,
+    });
+    expect(said).toEqual(['one: /app/one.ts 0']);
+  }
+});
+
 slow('every way to read the date gives the simulated one', async () => {
   const { said } = await runPrograms({
     one: `const now = 'Temporal.Now.instant().toString()';

@@ -45,14 +45,23 @@ function noteStackUse(): void {
 }
 
 /** Null for frames of Node and of the simulator, which differ from machine to machine. */
-function frameText(frame: NodeJS.CallSite): string | null {
+function placeOf(frame: NodeJS.CallSite): string | null {
   const file = frame.getFileName();
   if (file === null || file === undefined) return null;
-  const place = runtime.sourcePlace(file, frame.getLineNumber() ?? 1, frame.getColumnNumber() ?? 1);
-  if (place === null) return null;
+  return runtime.sourcePlace(file, frame.getLineNumber() ?? 1, frame.getColumnNumber() ?? 1);
+}
+
+function nameOf(frame: NodeJS.CallSite): string | null {
   const name = frame.getFunctionName();
   // The bundler names the wrapper function of a CommonJS file after the file's path.
-  return name === null || /[\\/]/.test(name) ? place : `${name} (${place})`;
+  return name === null || /[\\/]/.test(name) ? null : name;
+}
+
+function frameText(frame: NodeJS.CallSite): string | null {
+  const place = placeOf(frame);
+  if (place === null) return null;
+  const name = nameOf(frame);
+  return name === null ? place : `${name} (${place})`;
 }
 
 /** For each error of an assertion, the innermost frame in the program's files. */
@@ -123,6 +132,21 @@ export function setStackWriter(given: Prepare | null | undefined): void {
   running().own.prepareStackTrace = chosen === prepareStackTrace ? undefined : chosen;
 }
 
+/** The name and the id of V8's script depend on what the host has compiled before. */
+function callSiteOf(frame: NodeJS.CallSite): object[] {
+  const [, file, line, column] = /^(.*):(\d+):(\d+)$/.exec(placeOf(frame) ?? '') ?? [];
+  if (file === undefined) return [];
+  const site = {
+    functionName: nameOf(frame) ?? '',
+    scriptId: '0',
+    scriptName: `/app/${file}`,
+    lineNumber: Number(line),
+    columnNumber: Number(column),
+    column: Number(column),
+  };
+  return [site];
+}
+
 /** `util.getCallSites`, which pino calls. It also lists only the program's own frames. */
 export function getCallSites(first?: number | object): object[] {
   const { own } = running();
@@ -131,15 +155,7 @@ export function getCallSites(first?: number | object): object[] {
   setStackWriter((_error, frames) => frames as never);
   try {
     Error.captureStackTrace(holder);
-    return holder.stack.slice(0, typeof first === 'number' ? first : 10).map((frame) => ({
-      functionName: frame.getFunctionName() ?? '',
-      // V8's ids depend on what the host has compiled before.
-      scriptId: '0',
-      scriptName: frame.getFileName(),
-      lineNumber: frame.getLineNumber(),
-      columnNumber: frame.getColumnNumber(),
-      column: frame.getColumnNumber(),
-    }));
+    return holder.stack.flatMap(callSiteOf).slice(0, typeof first === 'number' ? first : 10);
   } finally {
     own.prepareStackTrace = before;
   }
