@@ -10,6 +10,7 @@ import http2 from 'node:http2';
 import net from 'node:net';
 import { getDefaultHighWaterMark, PassThrough, Writable } from 'node:stream';
 import { getCallSites, promisify } from 'node:util';
+import vm from 'node:vm';
 import zlib from 'node:zlib';
 import { nextEvent, pause, type Cases } from './case.ts';
 import { asCases, wrong } from './rows.ts';
@@ -35,6 +36,10 @@ export const language: Cases = asCases('language', {
     Temporal.Now.timeZoneId(),
     isNow((fs.statSync('f').mtimeInstant as Temporal.Instant).epochMilliseconds),
   ],
+  'own globals of a context'() {
+    const sandbox = { Temporal: 'polyfill' };
+    return [vm.runInNewContext('[Temporal, typeof Date].join()', sandbox), Object.keys(sandbox)];
+  },
   async 'using of timers'() {
     const fired: string[] = [];
     {

@@ -74,7 +74,11 @@ function createContext(sandbox: Sandbox = {}, options?: object): Sandbox {
   running().own.contexts.push(made);
   vm.runInContext(`Math.random = ${MARK}`, made);
   installMath(made);
-  return Object.assign(made, { Date, Intl, Temporal });
+  for (const [name, value] of Object.entries({ Date, Intl, Temporal })) {
+    if (name in made) continue;
+    Object.defineProperty(made, name, { value, writable: true, configurable: true });
+  }
+  return made;
 }
 
 class Script extends vm.Script {
