@@ -91,6 +91,12 @@ export const language: Cases = asCases('language', {
     const key = crypto.createSecretKey('secret', 'utf8').toCryptoKey(algorithm, false, ['sign']);
     return Buffer.from(await crypto.subtle.sign('HMAC', key, Buffer.from('a'))).toString('hex');
   },
+  async 'web key as a key object'() {
+    const key = await crypto.subtle.generateKey({ name: 'AES-GCM', length: 128 }, true, [
+      'encrypt',
+    ]);
+    return crypto.KeyObject.from(key).symmetricKeySize;
+  },
   async 'public key of a web key'() {
     const algorithm = { name: 'ECDSA', namedCurve: 'P-256' };
     const { privateKey } = await crypto.subtle.generateKey(algorithm, false, ['sign']);

@@ -31,4 +31,4 @@ export { runReplica } from './phases/replica.ts';
 export { ask } from './phases/questions.ts';
 export { deprecate } from './modules/deprecated.ts';
 export { refusedUtilities } from './modules/refused.ts';
-export { toCryptoKey } from './crypto/subtle.ts';
+export { CryptoKey, toCryptoKey } from './crypto/subtle.ts';

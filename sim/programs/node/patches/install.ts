@@ -53,6 +53,7 @@ export function patchHost(
   swap(KeyObject.prototype, 'toCryptoKey', function (...given) {
     return inside.toCryptoKey(this as KeyObject, ...(given as [never, never, never]));
   });
+  swap(KeyObject, 'from', (key) => inside.CryptoKey.objectOf(key));
   blockRealIo();
 }
 

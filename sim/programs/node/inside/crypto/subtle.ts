@@ -88,6 +88,11 @@ export class CryptoKey {
   get [Symbol.toStringTag](): string {
     return 'CryptoKey';
   }
+  /** `KeyObject.from` */
+  static objectOf(key: unknown): KeyObject {
+    if (key instanceof CryptoKey) return key.#object;
+    throw wrongType('key', 'an instance of CryptoKey', key);
+  }
   toPublic(usages: readonly string[]): CryptoKey {
     if (this.type === 'private') {
       return new CryptoKey(crypto.createPublicKey(this.#object), this.algorithm, true, usages);
