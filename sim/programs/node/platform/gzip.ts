@@ -16,12 +16,6 @@ function isGzip(handle: object, Gzip: Function): boolean {
 }
 
 export function patchGzipHeader(): void {
-  // Without options, this function uses a handle that has no stream.
-  wrap(zlib, 'gzipSync', (real) => (...given) => {
-    const result = real(...given);
-    if (result instanceof Uint8Array) result[SYSTEM_OFFSET] = UNIX;
-    return result;
-  });
   const sample = zlib.createGzip();
   const native = Object.getPrototypeOf(Reflect.get(sample, '_handle')) as object;
   const Gzip = sample.constructor;

@@ -50,6 +50,8 @@ const refusedClass = (name: string, statics: string): object =>
     refusing(`zlib.${name}`, statics, ARCHIVES),
   );
 const zlibModule = withReplaced(zlib, {
+  // Without options, Node uses a handle without a stream, which platform/gzip.ts does not notice.
+  gzipSync: (data: zlib.InputType, options: zlib.ZlibOptions = {}) => zlib.gzipSync(data, options),
   ZipEntry: refusedClass('ZipEntry', 'create createStream createSymlink createSync read'),
   ZipFile: refusedClass('ZipFile', 'open openSync'),
   ...refusing('zlib', 'ZipBuffer createZipArchive createZipArchiveSync zipFiles', ARCHIVES),
