@@ -65,7 +65,7 @@ slow('the worlds of Raft have every form of faults, clients and checks (seed 1)'
     'pause_max: 0ms',
     'retry_on',
   ];
-  expect(missing('raft', 150, patterns)).toEqual([]);
+  expect(missing('raft', 300, patterns)).toEqual([]);
   expect(sample('raft', 150).some(({ subject }) => subject.scenario.default_clients)).toBe(true);
 });
 

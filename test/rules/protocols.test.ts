@@ -45,7 +45,9 @@ test('a run does not say that a rule in doubt holds', async () => {
 });
 
 slow.each(['run', 'search'])('many runs of `%s` tick no rule in doubt', async (command) => {
-  const file = project.scenario({ ...RAFT, ...some('always', '!node.isLeader') });
+  // The rule is false while all nodes are down.
+  const someUp = { total_outages: false, bounds: { crashes: 0 } };
+  const file = project.scenario({ ...RAFT, ...someUp, ...some('always', '!node.isLeader') });
   const { out } = await cli([command, file, '--runs', '4', '--out', `${project.folder}/out/`]);
   expect(out).toContain('○ inconclusive: always/rule reads isLeader');
 });

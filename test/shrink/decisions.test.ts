@@ -43,10 +43,10 @@ function found(servers: number, seed: number): ShrinkRequest {
  * one server, and thirteen with a majority of three. A server's restart in between takes two.
  */
 const walks = [
-  [1, 1, 90, 16],
-  [1, 43, 56, 16],
-  [3, 42, 182, 28],
-  [3, 12, 213, 28],
+  [1, 24, 103, 16],
+  [1, 35, 54, 16],
+  [3, 12, 141, 28],
+  [3, 111, 127, 28],
 ] as const;
 
 slow.each(walks.slice(0, amount(3, 4)))(

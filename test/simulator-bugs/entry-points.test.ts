@@ -83,7 +83,7 @@ slow('a search whose shrink is the first to meet the bug', async () => {
   Error.stackTraceLimit = Infinity;
   onTestFinished(() => void (Error.stackTraceLimit = stackTraceLimit));
   vi.spyOn(NodeActions.prototype, 'monotonic').mockImplementation(() => {
-    if (/search.shrink/.test(new Error('where').stack ?? '')) throw simulatorBug('is planted');
+    if (/sim.shrink/.test(new Error('where').stack ?? '')) throw simulatorBug('is planted');
     return 0;
   });
   expectInternal(await cli(['search', breaking, '--runs', '5', '--jobs', '1', '--out', newOut()]));

@@ -31,7 +31,7 @@ export const ANSWERS: [what: string, history: Call[], ofPrograms: Cell, ofFile?:
   ['a counter that is never found', [count(3), read(NOT_FOUND)], 'violated', 'refused'],
   ['a counter that only reads null', [count(3), read(null)], 'undecided', 'refused'],
   ['a set that is never found', [add('e'), read(NOT_FOUND)], 'violated', 'refused'],
-  ['numbers that cancel out', [add(3), add(-3), read(NOT_FOUND)], 'holds', 'refused'],
+  ['numbers that cancel out', [add(3), add(-3), read(NOT_FOUND)], 'undecided', 'refused'],
   ['an element that is lost', [add(1), has(true), has(NOT_FOUND)], 'violated', 'undecided'],
   ['an element that is confirmed without a body', [add(1), has(null), read([1])], 'holds'],
   ['a sum as text', [count(3), read('3')], 'holds', 'refused'],

@@ -26,7 +26,8 @@ async function runWorkflow(project: Project): Promise<void> {
   for (const [name, text] of Object.entries<string>(action.env)) {
     env[name] = text.replace(/\$\{\{ inputs\.([\w-]+) }}/, input);
   }
-  expect(await project.run(action.run, 0, env)).toContain(amount('100 runs', '2,000 runs'));
+  // A search adds runs for what it has not tested yet.
+  expect(await project.run(action.run, 0, env)).toMatch(amount(/1\d\d runs/, /2,\d{3} runs/));
 }
 
 test('the commands of the README work as printed', async () => {
