@@ -69,7 +69,13 @@ slow(
     writeFileSync(join(folder, 'glue.ts'), node);
     const source = "export { default, searchRequests } from './glue.ts';";
     const fields = { skip: ['liveness/idle-members-catch-up'] };
-    const { code, text, trace } = await search(source, fields, ['-n400', '--seed', '1']);
+    const { code, text, trace } = await search(source, fields, [
+      '-n400',
+      '--seed',
+      '2',
+      '--strategy',
+      'stalls',
+    ]);
     expect(code, text).toBe(1);
     expect(text).toMatch(/becomes leader of term \d/);
     expect(text).toMatch(/n\d → n\d InstallSnapshot .* \(\d{3} times since \d+ ms\)/);

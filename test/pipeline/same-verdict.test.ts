@@ -66,7 +66,9 @@ async function byCommand(saved: Subject, ...flags: string[]): Promise<string> {
   const file = join(folder, 'saved.yaml');
   writeFileSync(file, movedDraft(draftOf(saved), '.', folder).text);
   const { verdict } = JSON.parse((await cli(['run', file, '--json', '--no-trace', ...flags])).out);
-  return verdict.failures[0]?.invariant ?? verdict.outcome;
+  // The other entry points only name a violation, and do not say that the test data has run out.
+  const isOutOfData = verdict.reasons.every(({ code }: never) => code === 'check-ended-early');
+  return verdict.failures[0]?.invariant ?? (isOutOfData ? 'passed' : verdict.outcome);
 }
 
 slow('a search, run, --runs, a regression file and the check of a fix agree', async () => {

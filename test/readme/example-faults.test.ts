@@ -25,6 +25,7 @@ const exceptions: Readonly<Record<string, readonly string[]>> = {
   ],
   'its library has known bugs after a kill': ['docs/test-your-database.md'],
   'the findings and figures for that server come from this model': ['scenarios/servers/*/*.yaml'],
+  'its one program has no connection to break': ['docs/linux.md'],
   'it has no clients, and checks only restarts': ['scenarios/servers/zookeeper.yaml'],
 };
 

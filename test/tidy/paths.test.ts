@@ -20,8 +20,13 @@ const sources = files.filter(
     /\.(?:tsx?|mjs)$/.test(path) && !/^test\/(?:released|outside\/\w+\/project)\//.test(path),
 );
 
-/** Beginnings of the paths that a reader makes by following a page. */
-const examples = ['scenarios/leader-crash.', 'scenarios/scenario.schema.', 'protocols/heartbeat'];
+/** Beginnings of the paths that a reader makes by following a page, and a module of Node. */
+const examples = [
+  'scenarios/leader-crash.',
+  'scenarios/scenario.schema.',
+  'protocols/heartbeat',
+  'test/reporters',
+];
 /** Files of an imagined user, in the examples of comments. */
 const usersFiles = ['src/db.ts', 'api.test.ts'];
 

@@ -3,6 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, expect, vi } from 'vitest';
+import { Code } from '../../../sim/programs/node/code/code.ts';
 import { Incarnation } from '../../../sim/programs/node/incarnation.ts';
 import { programStates } from '../../../sim/programs/cluster/index.ts';
 import { catalogue } from '../../../sim/load/registry/index.ts';
@@ -104,6 +105,8 @@ slow('the options of a stand-in and of the network are part of the key', async (
   await write(folder, project);
   const { programs, setup } = withSetup();
   const isSetUp = async (options: object, more = {}) => {
+    // Another test may have read the stand-in before a folder changed, and then nothing is stored.
+    vi.spyOn(Code.prototype, 'isCurrent', 'get').mockReturnValue(false);
     const all = { ...programs, cache: { run: 'redis', options } };
     return (await open(folder, { programs: all, setup, ...more })).started.includes('setup');
   };
