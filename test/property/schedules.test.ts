@@ -104,7 +104,8 @@ describe('schedules', () => {
     const known = new Schedule(forgetful, long.seed, { steps: long.steps });
     const property = fc.property(schedules(subject(raft)), holds);
     const again = fc.check(property, { seed: 7, examples: [[known]] });
-    expect(again.counterexample?.[0]?.steps.length).toBeLessThan(long.steps.length / 2);
+    expect(again.counterexample?.[0]?.steps.length).toBeLessThanOrEqual(8);
+    expect(long.steps.length).toBeGreaterThan(8);
   });
 });
 
