@@ -4,6 +4,7 @@ import { appendFileSync, cpSync, existsSync, mkdirSync, readdirSync } from 'node
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
+import { replaceTrace } from '../../sim/pipeline/save/trace-files.ts';
 import { ownFormatOf } from '../../sim/support/io/index.ts';
 import { readTrace, writeTrace } from '../../sim/trace/index.ts';
 import { slow } from '../helpers/slow.ts';
@@ -74,6 +75,14 @@ test('the files beside a named trace stay, if they are not ours', async () => {
   expect(err).toContain('cannot write mine.yaml: it is not a file that Schism has written');
   await typed('run raft.yaml --out mine.msgpack');
   expect(files.map(text)).toEqual(files.map(() => MINE));
+});
+
+test('a command that is killed after it has saved the same run again loses no file', async () => {
+  await typed(`${SEARCH} --out same`);
+  const before = readdirSync('.');
+  expect(before).toContain('same.yaml');
+  replaceTrace('same.msgpack', readFileSync('same.msgpack'));
+  expect(readdirSync('.')).toEqual(before);
 });
 
 test('a scenario of 0.14.0 is ours as long as it is that of its trace', async () => {

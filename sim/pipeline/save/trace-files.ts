@@ -1,7 +1,7 @@
 /**
  * Keeps a trace and the files beside it to one run. Under the folder's lock, the old run's files
  * go first, then the trace is replaced, and then come the new files. So a killed command may leave
- * a trace alone, but never with the page of another run.
+ * a trace alone, but never with the page of another run. The files of the same run stay.
  */
 import { readFileSync, rmSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
@@ -122,7 +122,9 @@ function removeOldFiles({ path, draft }: Output, input = ''): void {
   const old = savedTrace(path);
   const isSame = old !== null && runIdOf(old) === runIdOf(savedTrace(draft));
   const reports = isSame ? [] : (['html', 'md', 'log.txt'] as const);
-  const endings = old === null ? reports : ([...reports, 'yaml'] as const);
+  // A scenario without a seal is known as ours only by the trace that is about to go.
+  const isSealed = ownFormatOf(path.replace(/\.msgpack$/, '.yaml')) === 'scenario';
+  const endings = old === null || (isSame && isSealed) ? reports : ([...reports, 'yaml'] as const);
   for (const file of endings.map((ending) => ownBeside(path, ending))) {
     if (file === null || isSameFile(file, input)) continue;
     try {
