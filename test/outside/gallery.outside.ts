@@ -28,8 +28,8 @@ async function wholeSearch(file: string, seed: number, folder: string): Promise<
 
 test.each(searches)('a search of $name finds its fault from seed $seed', async (search) => {
   const { name, rule, seed } = search;
-  // The other two cover the command line and a whole shrink.
-  const searchOf = !isSoak && ['mqtt', 'lock-on-disk'].includes(name) ? briefSearch : wholeSearch;
+  // The others cover the command line and a whole shrink.
+  const searchOf = !isSoak && name === 'mqtt' ? briefSearch : wholeSearch;
   const report = await searchOf(`scenarios/programs/${name}.yaml`, seed, out);
   expect(report).toContain(`✗ ${rule}: `);
   const found = `${out}/${name}-${seed}`;

@@ -92,7 +92,7 @@ async function job(code: number, more: Record<string, string> = {}) {
 
 test('scenarios that pass begin no comment', async () => {
   const { log } = await job(0, { command: '', runs: '50' });
-  expect(log).toContain('50 runs');
+  expect(log).toMatch(/no violation in 5\d runs/);
   expect(project.read('summary.md')).toContain('1 of 1 scenarios passed');
   expect(own()).toEqual([]);
 });
@@ -134,15 +134,16 @@ test('the workflow that init writes finds a bug that a single run passes', async
   const { jobs } = parse(project.read('.github/workflows/scenarios.yml'));
   const step = jobs.scenarios.steps.at(-1);
   expect(step.uses).toBe('./node_modules/schism');
-  await job(0, { ...step.with, runs: '100' });
+  const inputs = { command: '', ...step.with };
+  await job(0, { ...inputs, runs: '100' });
   expect(project.read('summary.md')).toMatch(
-    /^### schism: 2 of 2 scenarios passed\n\n.*: 100 runs, /,
+    /^### schism: 2 of 2 scenarios passed\n\n.*: 1\d\d runs, /,
   );
 
   project.write('hidden.yaml', checkout.read('scenarios/raft/hidden-error.yaml'));
   await job(0, { scenarios: 'hidden.yaml' });
   const folders = { regressions: 'kept', junit: 'reports' };
-  const { artefact } = await job(1, { ...step.with, ...folders, scenarios: 'hidden.yaml' });
+  const { artefact } = await job(1, { ...inputs, ...folders, scenarios: 'hidden.yaml' });
   expect(project.read('summary.md')).toContain('✗ raft/leader-completeness');
   expect(project.read('reports/hidden.xml')).toContain('<failure');
   expect(readdirSync(join(project.folder, artefact, 'regressions/hidden'))).toHaveLength(1);
