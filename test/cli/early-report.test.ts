@@ -74,7 +74,10 @@ slow('a run of programs has a story without a timeline or a schedule (seed 1)', 
   const text = '{ programs: { app: { run: ./once.cjs } }, machine: mild, disk: { sync_ms: 0 } }';
   const opened = await openScenario(text, join(folder, 'once.yaml'), catalogue);
   assert(opened.ok);
-  const { found } = await search({ subject: opened.open, seed: '1' }, { runs: 20 });
+  const { found } = await search(
+    { subject: opened.open, seed: '1', strategy: 'random-walk' },
+    { runs: 20 },
+  );
   assert(found);
   const failure = failureOf(opened.open, found);
   const faultUs = 777_000;

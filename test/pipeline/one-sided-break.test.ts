@@ -82,7 +82,7 @@ slow('a rule that throws only in the extension of a run fails the test', async (
   expect(text).toContain('a mistake in the rule');
 });
 
-slow('a rule that throws in any run of that length does not', async () => {
+slow('a rule that throws in any run of that length leaves it inconclusive', async () => {
   let hasThrown = false;
   function early({ app: [one] }: { app: { ticks?: number }[] }): boolean {
     if ((one?.ticks ?? 0) < 5) return true;
@@ -90,7 +90,7 @@ slow('a rule that throws in any run of that length does not', async () => {
     throw new TypeError('the rule has no data for this tick');
   }
   const { outcome, text } = await search({ FIXED: '1', rules: { early } });
-  expect(outcome, text).toBe('passed');
+  expect([outcome, text]).toEqual(['inconclusive', expect.stringContaining('checkedUntil')]);
   expect(hasThrown).toBe(true);
 });
 

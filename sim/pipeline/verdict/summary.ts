@@ -1,4 +1,5 @@
 /** The result of a search as data: what `schism search --json` prints and `search()` returns. */
+import { defaultPortfolio } from '../../search/index.ts';
 import { namesIn } from '../../engine/index.ts';
 import { toldJson, toldStory } from '../../report/index.ts';
 import { coveredBy, type Covered } from '../../evidence/index.ts';
@@ -86,7 +87,9 @@ function seesState({ subject, seed }: Target, { tally }: SearchTotals): boolean 
 }
 
 function placeInFastCheck(target: Target, { found }: SearchTotals): FastCheckPlace {
-  return found !== null && hasDrawnSeed(target, found.run)
+  // An extra run has the name of the whole list, and is no value of a property.
+  const isValue = found !== null && found.strategy !== defaultPortfolio.name;
+  return isValue && hasDrawnSeed(target, found.run)
     ? fastCheckPlace(target.seed, found.run)
     : { seed: integerSeed(target.seed), path: null };
 }

@@ -25,6 +25,6 @@ test.each(['tendermint', 'hotstuff'])(
     }
     const printed = await project.run('npx --no vitest run chain');
     expect(printed).toContain('2 passed (2)');
-    expect(printed).toMatch(/passed: 1,000 values.*\d lies\b/);
+    expect(printed).toMatch(/passed: 1,000 runs.*\d lies\b/);
   },
 );

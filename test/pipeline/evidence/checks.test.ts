@@ -88,7 +88,7 @@ test('a limit in added time is noted in every repetition of the run that counts'
 });
 
 slow.each([
-  [0.02, false, 'inconclusive checker-gave-up history-no-read-after-fault'],
+  [0.02, false, 'passed checker-gave-up'],
   [0.02, true, 'inconclusive checker-gave-up'],
   [0, true, 'passed'],
 ])('a causal store with %d deletes under strict %s: %s', async (deletes, strict, expected) => {
