@@ -1,13 +1,12 @@
 /** Checks every sentence of a story against an independent observer of faults and states. */
 import { readFileSync } from 'node:fs';
-import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { catalogue } from '../../sim/load/registry/index.ts';
 import { subjectOf } from '../../sim/load/run/index.ts';
 import type { Prepared } from '../../sim/scenario/index.ts';
 import { runScenario } from '../../sim/trace/index.ts';
 import { PATTERNS } from '../helpers/claims.ts';
-import { checkStory, Overview, storyIsTrue } from '../helpers/true-story.ts';
+import { assertTrueStories, checkStory, Overview } from '../helpers/true-story.ts';
 import { slow } from '../helpers/slow.ts';
 
 function elect(node: string, term: number): string[] {
@@ -56,7 +55,7 @@ test.each([0, 1])('a dropped entry may still be committed (snapshot_threshold: %
 
 slow('the story of random faults matches what happened (seed 71)', () => {
   const unused = new Set(Object.values(PATTERNS));
-  fc.assert(storyIsTrue(unused), { seed: 71, numRuns: 15 });
+  assertTrueStories(71, 15, unused);
   // Random faults seldom make a node drop entries.
   const file = 'scenarios/split-brain.yaml';
   checkStory(subjectOf(readFileSync(file, 'utf8'), file, catalogue).prepare('42'), unused);

@@ -13,7 +13,7 @@ export class Overview extends Story {
 }
 
 /** Clean Raft under faults that overlap; for fast-check's `assert`, with a seed. */
-export function storyIsTrue(unusedPatterns = new Set<RegExp>()) {
+function storyIsTrue(unusedPatterns = new Set<RegExp>()) {
   const base = { protocol: 'raft', expect: 'holds' } as const;
   const faults = { most: 6, withinMs: 3000 } as const;
   return fc.property(scenarios({ base, faults, nodes: [2, 5], faultFreeMs: 1500 }), (scenario) => {
@@ -27,4 +27,11 @@ export function checkStory(prepared: Prepared, unusedPatterns: Set<RegExp>): voi
   runScenario(prepared, { observers: [story, witness] });
   const claims = falseClaims(story.finish(), witness, unusedPatterns);
   if (claims.length > 0) throw new Error(claims.join('\n'));
+}
+
+/** The predicate plays the scenarios by itself, which `fc.assert` would call inconclusive. */
+export function assertTrueStories(seed: number, numRuns: number, unusedPatterns?: Set<RegExp>) {
+  const result = fc.check(storyIsTrue(unusedPatterns), { seed, numRuns });
+  if (result.failed)
+    throw new Error(fc.defaultReportMessage(result), { cause: result.errorInstance });
 }

@@ -1,6 +1,5 @@
 /** Checks many stories of runs with random faults against an independent observer. */
-import * as fc from 'fast-check';
-import { storyIsTrue } from '../helpers/true-story.ts';
+import { assertTrueStories } from '../helpers/true-story.ts';
 import type { Soak } from './soak.ts';
 
 const BATCH = 100;
@@ -11,7 +10,7 @@ export const stories: Soak = {
   parts: (amount) => Math.ceil(amount / BATCH),
   run(index, amount) {
     const numRuns = Math.min(BATCH, amount - index * BATCH);
-    fc.assert(storyIsTrue(), { seed: 72 + index, numRuns });
+    assertTrueStories(72 + index, numRuns);
     return { done: numRuns };
   },
 };
