@@ -34,7 +34,7 @@ export const language: Cases = asCases('language', {
     isNow(Temporal.Now.plainDateTimeISO().toZonedDateTime('UTC').epochMilliseconds),
     Temporal.Now.zonedDateTimeISO('Asia/Tokyo').offset,
     Temporal.Now.timeZoneId(),
-    isNow((fs.statSync('f').mtimeInstant as Temporal.Instant).epochMilliseconds),
+    isNow(fs.statSync('f').mtimeInstant.epochMilliseconds),
   ],
   'own globals of a context'() {
     const sandbox = { Temporal: 'polyfill' };
@@ -120,7 +120,7 @@ export const language: Cases = asCases('language', {
     );
     const session = await connected(server);
     const [{ a }] = await once(session.request([':path', '/raw']), 'response');
-    await Promise.all([promisify(server.close).call(server), once(session, 'close')]);
+    await Promise.all([promisify(server.close.bind(server))(), once(session, 'close')]);
     return [a, ((await nextEvent(session.request(), 'error')) as NodeJS.ErrnoException).code];
   },
   async 'a cancelled HTTP/2 request does not end'() {
