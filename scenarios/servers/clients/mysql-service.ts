@@ -3,7 +3,14 @@ import { createServer } from 'node:http';
 import { createPool, type RowDataPacket } from 'mysql2/promise';
 import { observe } from 'schism/observe';
 
-const pool = createPool({ host: 'db', user: 'app', password: 'secret', database: 'app' });
+const pool = createPool({
+  host: 'db',
+  user: 'app',
+  password: 'secret',
+  database: 'app',
+  // A power cut of the server closes no connection. By default, the first probe takes two hours.
+  keepAliveInitialDelay: 5000,
+});
 const booked: number[] = [];
 
 async function book(): Promise<number> {
