@@ -34,6 +34,8 @@ async function installed(manager: Manager, source: 'tarball' | 'git') {
   // Yarn has a registry of its own by default.
   if (manager === 'yarn 1') project.env['YARN_REGISTRY'] = registry;
   if (manager === 'yarn 4') {
+    // By default it refuses a release of the last days, so the result would depend on the date.
+    project.env['YARN_NPM_MINIMAL_AGE_GATE'] = '0';
     project.write(
       '.yarnrc.yml',
       `${yarnSettings}npmRegistryServer: ${registry}\nenableTelemetry: false\n`,

@@ -102,11 +102,14 @@ test('an MQTT broker with sessions on disk delivers every acknowledged message',
 
 test('an HTTP service answers from its table', async () => {
   const api = { run: http([{ path: '/price', body: '7' }]) };
-  await search({
-    programs: { api, app: { run: './clients/fetching.ts' } },
-    always: { 'the body is whole': ({ app = [] }) => (app[0]?.['body'] ?? '7') === '7' },
-    eventually,
-  });
+  await search(
+    {
+      programs: { api, app: { run: './clients/fetching.ts' } },
+      always: { 'the body is whole': ({ app = [] }) => (app[0]?.['body'] ?? '7') === '7' },
+      eventually,
+    },
+    ['upgrade', 'torn-write'],
+  );
 });
 
 test('node-redis follows a failover', async () => {
