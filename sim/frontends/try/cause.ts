@@ -53,7 +53,8 @@ function startUpText({ isEarly, firstRequest }: Ending, reached: Reached): strin
 
 /** Whether a request such as `GET /orders/7?a=1` is one of `GET /orders/{id}`. */
 function isRequestOf(operation: string, request: string): boolean {
-  const [route, path] = [operation.split('/'), request.replace(/\?.*/s, '').split('/')];
+  const route = operation.split('/');
+  const path = request.replace(/\?.*/s, '').split('/');
   const fits = (word: string, i: number): boolean => word.includes('{') || word === path[i];
   return route.length === path.length && route.every(fits);
 }

@@ -48,10 +48,6 @@ function candidates(copies: readonly Copied[], path: string, mayGuess: boolean):
 
 /** Whether a name matches a pattern with `*`. */
 export function matchesPattern(name: string, pattern: string): boolean {
-  return new RegExp(
-    `^${pattern
-      .split(/\*+/)
-      .map((text) => RegExp.escape(text))
-      .join('[^/]*')}$`,
-  ).test(name);
+  const literals = pattern.split(/\*+/).map((text) => RegExp.escape(text));
+  return new RegExp(`^${literals.join('[^/]*')}$`).test(name);
 }

@@ -214,7 +214,8 @@ export const nameCalls = {
     unlink(path);
   },
   *rmdir(given: unknown, how: unknown): Steps {
-    const [path, { recursive }] = [pathOf(given), Object(how) as Options];
+    const path = pathOf(given);
+    const { recursive } = Object(how) as Options;
     if (recursive !== undefined) {
       throw wrongValue('options.recursive', recursive, 'is no longer supported');
     }
