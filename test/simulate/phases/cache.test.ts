@@ -1,9 +1,9 @@
 /** The setup, the trial start and the determinism check are cached on disk, and never stale. */
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
 import { afterEach, expect, vi } from 'vitest';
-import { Code } from '../../../sim/programs/node/code/code.ts';
 import { Incarnation } from '../../../sim/programs/node/incarnation.ts';
 import { programStates } from '../../../sim/programs/cluster/index.ts';
 import { catalogue } from '../../../sim/load/registry/index.ts';
@@ -105,14 +105,17 @@ slow('the options of a stand-in and of the network are part of the key', async (
   await write(folder, project);
   const { programs, setup } = withSetup();
   const isSetUp = async (options: object, more = {}) => {
-    // Another test may have read the stand-in before a folder changed, and then nothing is stored.
-    vi.spyOn(Code.prototype, 'isCurrent', 'get').mockReturnValue(false);
     const all = { ...programs, cache: { run: 'redis', options } };
     return (await open(folder, { programs: all, setup, ...more })).started.includes('setup');
   };
   expect(await isSetUp({})).toBe(true);
   expect(await isSetUp({}, { duration: '3s', faults: ['pause'] })).toBe(false);
+  // A stand-in is loaded once, and the folder that holds Schism may change at any time after that.
+  const checkout = fileURLToPath(new URL('../../..', import.meta.url));
+  const { atime, mtime } = statSync(checkout);
+  utimesSync(checkout, atime, mtime);
   expect(await isSetUp({ save: '' })).toBe(true);
+  expect(await isSetUp({ save: '' })).toBe(false);
   expect(await isSetUp({}, { network_assumptions: { latency_ms: 77 } })).toBe(true);
 });
 

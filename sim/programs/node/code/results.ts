@@ -2,7 +2,7 @@
  * Caches what running a cluster has shown: its setup, its trial start and the determinism check.
  * A result stays on disk until a setting, a file that a program has read, or Schism changes.
  */
-import { readdirSync } from 'node:fs';
+import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expectBlocking, privateCache, secretVariables } from '../../../support/io/index.ts';
@@ -17,6 +17,9 @@ export type ResultCache = <Value>(key: unknown) => CachedResult<Value>;
 /** Faster work costs about as much as checking its files. */
 const SLOW_MS = 150;
 
+const isFolder = (path: string): boolean =>
+  statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
+
 function listRuntime(): string[] {
   const own = fileURLToPath(import.meta.url);
   const files = ['programs', 'engine', 'scenario'].flatMap((name) => {
@@ -29,8 +32,10 @@ function listRuntime(): string[] {
 
 /** `settings`: everything about the cluster that is not in the inputs of its programs, as JSON. */
 export function resultCache(settings: unknown, programs: readonly Executable[]): ResultCache {
-  const all = programs.flatMap((one) => [...(one.before ?? []), one]).map(({ inputs }) => inputs);
-  const inputs = all.filter((one) => one !== undefined);
+  const all = programs.flatMap((one) => [...(one.before ?? []), one]);
+  const inputs = all.flatMap((one) => one.inputs ?? []);
+  const ofStandIns = all.flatMap((one) => (one.isStandIn ? (one.inputs ?? []) : []));
+  const ofUser = inputs.filter((one) => !ofStandIns.includes(one));
   const host = [process.execPath, process.version];
   return <Value>(key: unknown): CachedResult<Value> => {
     const name = JSON.stringify([key, host, settings, inputs.map((one) => one.name)]);
@@ -39,9 +44,11 @@ export function resultCache(settings: unknown, programs: readonly Executable[]):
     const isUsable = inputs.length === all.length && !runtime.isInspected;
     const keep = (value: Value) => {
       if (!isUsable) return;
-      const first = Math.min(...inputs.map((one) => one.readAt));
-      const readAt = new Map(listRuntime().map((path) => [path, first]));
-      for (const one of inputs) {
+      const first = Math.min(...ofUser.map((one) => one.readAt));
+      // Schism and its stand-ins are loaded once, and other tools write to the folders around them.
+      const ours = [...listRuntime(), ...ofStandIns.flatMap((one) => one.files())];
+      const readAt = new Map(ours.filter((path) => !isFolder(path)).map((path) => [path, first]));
+      for (const one of ofUser) {
         for (const path of one.files())
           readAt.set(path, Math.min(one.readAt, readAt.get(path) ?? Infinity));
       }
