@@ -8,7 +8,7 @@ import { outage } from '../../sim/search/strategies/outage.ts';
 import { slow } from '../helpers/slow.ts';
 
 const THREE = { protocol: './writer.ts', cluster_config: { nodes: 3 } };
-const SEEDS = [1, 2, 3, 4];
+const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8];
 
 const plain = {
   name: 'writer',
@@ -75,8 +75,8 @@ function failingSeeds(first: 'header' | 'body', second: 'header' | 'body', runs:
 }
 
 slow('every search finds a crash between two writes, although most worlds sync at once', () => {
-  expect(failingSeeds('header', 'body', 1500)).toEqual(SEEDS);
-  expect(failingSeeds('body', 'header', 200)).toEqual([]);
+  expect(failingSeeds('header', 'body', 100)).toEqual(SEEDS);
+  expect(failingSeeds('body', 'header', 100)).toEqual([]);
 });
 
 interface Announcer {

@@ -1,5 +1,5 @@
 /** The shared state of a `phases` run: its random numbers, settings and planned choices. */
-import type { ChoiceClass, Choices } from '../../engine/index.ts';
+import { ChoiceClass, type Choices } from '../../engine/index.ts';
 import { Rng, entryAt } from '../rng.ts';
 import { drawSettings, type Settings } from './settings.ts';
 
@@ -51,6 +51,15 @@ export class Chooser extends Rng {
     }
     const place = this.byWeight(weights);
     return place < 0 ? -1 : (possible[place] as number);
+  }
+
+  /** The moves that crash a node and start it again. */
+  restartOf(node: number): [crash: Move, restart: Move] {
+    const isAtNode = (choice: number): boolean => this.choices.actor(choice) === node;
+    return [
+      () => this.pick(ChoiceClass.crash, isAtNode),
+      () => this.pick(ChoiceClass.restart, isAtNode),
+    ];
   }
 
   byWeight(weights: readonly number[]): number {

@@ -53,6 +53,17 @@ export class Deliveries {
     return arrivals.map(({ id }) => id);
   }
 
+  /** Whether the last event has begun a write. */
+  hasBegunWrite(): boolean {
+    const { choices } = this.chooser;
+    for (let i = choices.startOf(ChoiceClass.client) - 1; i >= 0; i--) {
+      const { kind, cause } = choices.delivery(i);
+      if (cause !== this.world.eventIndex) break;
+      if (kind === EventKind.disk) return true;
+    }
+    return false;
+  }
+
   isWriting(node: number): boolean {
     return this.slowWrites.some(({ actor }) => actor === node);
   }

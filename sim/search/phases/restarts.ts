@@ -54,13 +54,12 @@ export class Restarts {
     if (sent?.cause !== world.eventIndex || sent.kind === EventKind.disk) return;
     const kind = mixString(mixString(salt, typeOf(last)), typeOf(sent));
     if (valueOf(kind, 100) >= this.shareAt(node)) return;
-    const fault = (what: ChoiceClass) => () => chooser.pick(what, (i) => choices.actor(i) === node);
-    if (fault(ChoiceClass.crash)() < 0) return;
+    const [crash, restart] = chooser.restartOf(node);
+    if (crash() < 0) return;
     if (chooser.percent(this.holding)) deliveries.holdLatest();
     const isRival = (event: PendingEvent) =>
       event.actor === node && event.from !== last.from && typeOf(event) === typeOf(last);
-    const moves = [fault(ChoiceClass.crash), fault(ChoiceClass.restart)];
-    moves.push(() => deliveries.release(isRival));
+    const moves = [crash, restart, () => deliveries.release(isRival)];
     if (chooser.percent(CLIENT_RETRY_PERCENT)) moves.push(() => clientTimer(chooser));
     planned.unshift(...moves);
   }
