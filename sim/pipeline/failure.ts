@@ -2,9 +2,10 @@
 import { begin, type Failure } from '../play/index.ts';
 import { timed } from '../engine/index.ts';
 import { changed, withFields, type Subject } from '../load/run/index.ts';
+import { PROGRESS } from '../progress/index.ts';
 import { formatDuration } from '../support/values/index.ts';
 import { setting } from '../scenario/index.ts';
-import type { Found, RunTimeline } from '../search/index.ts';
+import type { Found, Played, RunTimeline } from '../search/index.ts';
 import { withUsualRun } from './ending/usual-run.ts';
 import { tuned } from './find/tuning.ts';
 
@@ -21,11 +22,28 @@ export function withEndedChecks(subject: Subject, timeline?: RunTimeline): Subje
   return withFields(subject, changed(subject, edits));
 }
 
+/** The scenario of a searched run. That of a failure also states the checks that the run had. */
+export function subjectOfRun(
+  searched: Subject,
+  { worldSeed, violation, timeline }: Pick<Played, 'worldSeed' | 'violation' | 'timeline'>,
+): Subject {
+  const ran = tuned(searched, worldSeed);
+  if (violation === null) return ran;
+  if (timeline !== undefined) return withEndedChecks(withUsualRun(ran), timeline);
+  return violation.invariant === PROGRESS ? withProgress(ran, worldSeed) : ran;
+}
+
+/** A search makes this check although the scenario may not list it. */
+function withProgress(subject: Subject, seed: string): Subject {
+  if (subject.prepare(seed).world.invariants.some(({ id }) => id === PROGRESS)) return subject;
+  const invariants = [...(subject.scenario.invariants ?? []), PROGRESS];
+  return withFields(subject, changed(subject, setting({ invariants })));
+}
+
 /** Converts a search result to a failure, prepending the events of the scenario's schedule. */
 export function failureOf(searched: Subject, found: Omit<Found, 'run' | 'strategy'>): Failure {
   const { worldSeed: seed, violation, atEnd, timeline } = found;
-  const ran = tuned(searched, seed);
-  const subject = timeline ? withEndedChecks(withUsualRun(ran), timeline) : ran;
+  const subject = subjectOfRun(searched, found);
   const { steps } = begin(subject, seed, timed, timeline);
   const all = [...steps, ...found.steps];
   return { subject, seed, steps: all, violation, atEnd, ...(timeline && { timeline }) };

@@ -6,7 +6,7 @@ export { flagsText, scenarioFlags } from './explain/flags-text.ts';
 export { boundsText } from './explain/bounds-text.ts';
 export { assertListed } from './verdict/listed.ts';
 export type { ExhaustTarget } from './find/exhaust.ts';
-export { failureOf } from './failure.ts';
+export { failureOf, subjectOfRun } from './failure.ts';
 export { extraRuns } from './find/extra-runs.ts';
 export { withFaultModel } from './find/fault-model.ts';
 export { find, improve } from './find/find.ts';

@@ -13,8 +13,8 @@ export class Notes extends StepNotes {
   readonly labels: string[] = [];
   private watched: World | null = null;
 
-  override follow(world: World): void {
-    super.follow(world);
+  override begin(world: World): void {
+    super.begin(world);
     this.watched = world;
   }
 

@@ -1,15 +1,7 @@
 /** A run as one value, and the function that plays it. */
 export { begin, Notes } from './begin.ts';
 export { endOfFaults, endsAtHarm, HARM_US } from './candidate.ts';
-export {
-  aboutOf,
-  play,
-  playNoting,
-  playNow,
-  recordingOf,
-  recordWholeRun,
-  type Recording,
-} from './play.ts';
+export { play, playNoting, playNow, recordingOf, recordWholeRun, type Recording } from './play.ts';
 export { needsTime, type Failure, type Run } from './run.ts';
 export {
   punctual,

@@ -1,14 +1,17 @@
-/** Plays a run, for a shrink, a save and the check of a fix. Any thread gets the same result. */
-import { drain, endSearchFaults, timed, UnderSearch, World, type Work } from '../engine/index.ts';
+/** Plays a run, for a property, a shrink, a save and the check of a fix, in any thread alike. */
+import { assert, drain, endSearchFaults, expireLeases, timed } from '../engine/index.ts';
+import { UnderSearch, World, type Observer, type Strategy, type Work } from '../engine/index.ts';
 import { playCheck } from '../progress/index.ts';
 import { LONGEST_TEXT, type Prepared } from '../scenario/index.ts';
 import { StepNotes } from '../search/index.ts';
 import { packageVersion } from '../support/package/index.ts';
 import { everyone, followAsPlayed, joinParts, readTrace, Recorder } from '../trace/index.ts';
+import { findOldest, findSimilar, followSteps, wantedOf, type Step } from '../trace/index.ts';
 import { runInSlices, type About, type RunObserver, type Trace } from '../trace/index.ts';
 import type { Subject } from '../load/run/index.ts';
 import { prepareRun } from './candidate.ts';
 import { needsTime, type Failure, type Run } from './run.ts';
+import { variantWorld } from './variants.ts';
 
 export interface Playing {
   readonly observers?: readonly RunObserver[];
@@ -19,19 +22,21 @@ export interface Playing {
   /** Like `interrupted`, but asked after fixed numbers of events, so it may decide a result. */
   readonly stopsAt?: (world: World) => boolean;
   readonly adapt?: (prepared: Prepared) => Prepared;
+  /** Fires each timer of a lease that is due before a step. Removing a step must not prolong it. */
+  readonly endsLeases?: boolean;
 }
 
 const SLICE_EVENTS = 128;
 
 /** Returns the world at the end of the run. */
 export function* play(run: Run, how: Playing = {}): Work<World> {
-  const { observers = [], sink, interrupted, stopsAt, adapt = (one) => one } = how;
-  const prepared = adapt(prepareRun(run));
   if (isOfSteps(run)) {
-    const world = playSteps(run, prepared, how);
+    const world = playSteps(run, how);
     yield;
     return world;
   }
+  const { observers = [], sink, interrupted, stopsAt } = how;
+  const prepared = preparedFor(run, how);
   let isPause = false as boolean;
   const options = {
     observers,
@@ -52,16 +57,17 @@ function isOfSteps({ timeline, steps }: Run): boolean {
   return timeline === undefined && steps !== undefined;
 }
 
-function playSteps(run: Run, prepared: Prepared, { observers = [], sink }: Playing): World {
+function playSteps(run: Run, how: Playing): World {
   const { subject, steps = [], check, violation } = run;
+  const { observers = [], sink } = how;
   const recorder = sink && new Recorder(aboutOf(subject), { ...timed, name: 'shrunk' }, sink);
   const watching = recorder ? [...observers, recorder] : observers;
   const observer = watching.length === 0 ? null : everyone(watching);
-  const world = new World(prepared.world, recorder?.strategy ?? timed, observer);
-  world.director = new UnderSearch(world.director);
+  const world = firstWorld(run, how, recorder?.strategy ?? timed, observer);
   recorder?.begin(world);
   for (const one of observers) one.begin?.(world);
-  followAsPlayed(world, steps);
+  if (how.endsLeases === true) followWithLeases(world, steps);
+  else followAsPlayed(world, steps);
   if (world.violation === null && check) playCheck(world, check);
   if (world.violation === null && violation) {
     // The faults may have ended, and a deadline may have passed, after the last event.
@@ -71,6 +77,31 @@ function playSteps(run: Run, prepared: Prepared, { observers = [], sink }: Playi
   }
   recorder?.finish(world.violation === null ? 'time' : 'violation');
   return world;
+}
+
+function firstWorld(run: Run, how: Playing, strategy: Strategy, observer: Observer | null): World {
+  const { subject, seed, variant, violation = null, isPunctual } = run;
+  if (variant !== undefined) {
+    const world = variantWorld(subject, variant, seed, violation, observer, isPunctual);
+    assert(world !== null, 'the variant of a run exists');
+    return world;
+  }
+  const world = new World(preparedFor(run, how).world, strategy, observer);
+  world.director = new UnderSearch(world.director);
+  return world;
+}
+
+function preparedFor(run: Run, { adapt = (one) => one }: Playing): Prepared {
+  return adapt(prepareRun(run));
+}
+
+function followWithLeases(world: World, steps: readonly Step[]): void {
+  for (const step of steps) {
+    const wanted = step.fault === undefined ? wantedOf(world, step.identity) : null;
+    const event = wanted && (findOldest(world, wanted, step.nth) ?? findSimilar(world, step));
+    if (event !== null) expireLeases(world, event);
+    followSteps(world, [step]);
+  }
 }
 
 export function playNow(run: Run, how?: Playing): World {
@@ -83,8 +114,7 @@ export function* playNoting(
   how: Playing = {},
   notes = new StepNotes(),
 ): Work<{ readonly world: World; readonly failure: Failure | null }> {
-  const observer = Object.assign(notes, { begin: (world: World) => notes.follow(world) });
-  const world = yield* play(run, { ...how, observers: [observer, ...(how.observers ?? [])] });
+  const world = yield* play(run, { ...how, observers: [notes, ...(how.observers ?? [])] });
   const { violation } = world;
   const { steps, isOver: atEnd } = notes;
   return { world, failure: violation && { ...run, violation, steps, atEnd } };
@@ -100,7 +130,7 @@ export interface Recording {
 }
 
 /** Plays the run, and records its trace. Null if that could not be read again. */
-export function recordingOf(run: Omit<Run, 'timeline'>): Recording | null {
+export function recordingOf(run: Omit<Run, 'timeline' | 'variant'>): Recording | null {
   const { text } = run.subject;
   if (text.length > LONGEST_TEXT) return null;
   const parts: Uint8Array[] = [];
@@ -116,6 +146,6 @@ export function recordWholeRun(subject: Subject, seed: string): Recording | null
 }
 
 /** What the header of a trace says about its scenario. */
-export function aboutOf({ file, text, scenario }: Subject): About {
+function aboutOf({ file, text, scenario }: Subject): About {
   return { engine: packageVersion(), file, text, mutants: scenario.mutants };
 }

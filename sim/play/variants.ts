@@ -1,12 +1,5 @@
 /** Simplified variants of a subject: fewer nodes and clients, fewer link faults, faster disks. */
-import {
-  timed,
-  UnderSearch,
-  World,
-  type Observer,
-  type Violation,
-  type WorldConfig,
-} from '../engine/index.ts';
+import { timed, UnderSearch, World, type Observer, type Violation } from '../engine/index.ts';
 import { StepNotes } from '../search/index.ts';
 import { impliedSections, liarsIn, mayLie, removing, setting } from '../scenario/index.ts';
 import type { Edit, Prepared, Scenario } from '../scenario/index.ts';
@@ -94,16 +87,16 @@ export function variantWorld(
   const found = variantOfSubject(subject, variant, violation && { invariant: violation.invariant });
   if (found === null) return null;
   const prepared = found.prepare(seed);
-  const config = isPunctual ? punctual(prepared.world) : prepared.world;
-  const world = readyWorld({ ...prepared, world: config }, observer);
+  const world = readyWorld(isPunctual ? punctual(prepared) : prepared, observer);
   // As in a search, idle time alone must not count as a liveness violation.
   world.director = new UnderSearch(world.director);
   return world;
 }
 
 /** No event may overtake one that is due earlier. */
-export function punctual(config: WorldConfig): WorldConfig {
-  return { ...config, pausable: config.pausable ?? [] };
+export function punctual(prepared: Prepared): Prepared {
+  const { world } = prepared;
+  return { ...prepared, world: { ...world, pausable: world.pausable ?? [] } };
 }
 
 /** A world before its first step. A run in any order begins when the programs are ready. */

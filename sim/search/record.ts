@@ -13,18 +13,18 @@ export class StepNotes implements Observer {
   private faultsEnd: number | null = null;
 
   watch(world: World): void {
-    this.follow(world);
+    this.begin(world);
     world.observer = this;
   }
 
   /** For a caller that passes on the events itself. */
-  follow(world: World): void {
+  begin(world: World): void {
     this.world = world;
   }
 
   beforeEvent(event: PendingEvent): void {
     this.isOver = false;
-    const world = this.world as World; // Set by `follow`.
+    const world = this.world as World; // Set by `begin`.
     const identity = eventIdentity(world, event);
     const nth = countOlderTwins(world, event);
     this.steps.push({

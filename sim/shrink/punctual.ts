@@ -3,12 +3,12 @@
  * silence as a crash: the correct protocol would fail the shrunk run too.
  */
 import { needsTime, playNow, punctual, type Failure } from '../play/index.ts';
-import { EventKind, firstInTime, timed, World, type PendingEvent } from '../engine/index.ts';
+import { EventKind, firstInTime, type World } from '../engine/index.ts';
 import type { Fault, TimedFault } from '../faults/index.ts';
 import type { Subject } from '../load/run/index.ts';
 import { searchedModelOf } from '../scenario/index.ts';
 import { isSameKind } from './steps/index.ts';
-import { followSteps } from '../trace/index.ts';
+import { withFaultsGoingOn, type RunObserver } from '../trace/index.ts';
 
 /** Whether the scenario's fault model or its protocol limits how late an event may be. */
 export function limitsLateness({ scenario, catalogue }: Subject): boolean {
@@ -44,18 +44,20 @@ export function withinAssumptions(failure: Failure): Failure {
 /** The faults of the run with their times; null if one of its events overtook an earlier one. */
 function faultsIfPunctual({ subject, seed, steps }: Failure): TimedFault[] | null {
   const faults: TimedFault[] = [];
-  const seen = { isLate: false };
-  const world = new World(punctual(subject.prepare(seed).world), timed);
-  world.observer = {
+  let isLate = false as boolean;
+  let world!: World;
+  const observer: RunObserver = {
+    begin: (begun) => void (world = begun),
     afterEvent() {},
-    beforeEvent(event: PendingEvent) {
-      seen.isLate ||= firstInTime(world, event) !== null;
+    beforeEvent(event) {
+      isLate ||= firstInTime(world, event) !== null;
       if (event.kind === EventKind.fault)
         faults.push({ atUs: event.at, fault: event.payload as Fault });
     },
   };
-  followSteps(world, steps);
-  return seen.isLate ? null : faults;
+  const run = { subject, seed, steps: steps.map(withFaultsGoingOn) };
+  playNow(run, { observers: [observer], adapt: punctual });
+  return isLate ? null : faults;
 }
 
 function withTimeline(failure: Failure, faults: readonly TimedFault[]): Failure {

@@ -1,15 +1,16 @@
 /** Stalls in one form: "these steps, then time passes without faults". */
 import { demandOf, isMemberCheck, playCheck } from '../progress/index.ts';
-import { isEventual, timed, UnderSearch, World, type FaultAction } from '../engine/index.ts';
+import { isEventual, timed, World, type FaultAction } from '../engine/index.ts';
 import { familyOf, type Fault } from '../faults/index.ts';
 import { tryChanged, type Subject } from '../load/run/index.ts';
 import { catalogue as builtIn } from '../load/registry/index.ts';
 import { hasRandomByzantineFaults, nodeKindOf, removing, setting } from '../scenario/index.ts';
 import { showingOnly, type Edit } from '../scenario/index.ts';
 import { isSameKind, resolvedFault, withRequestNumber } from './steps/index.ts';
-import { followSteps, type Step } from '../trace/index.ts';
+import { StepNotes } from '../search/index.ts';
+import { followSteps, withFaultsGoingOn, type RunObserver, type Step } from '../trace/index.ts';
 import { shrinkRequestOf } from './request.ts';
-import { Notes, withNamedByzantineNodes, type Failure } from '../play/index.ts';
+import { playNow, withNamedByzantineNodes, type Failure } from '../play/index.ts';
 
 const FEWEST_EVENTS = 100_000;
 const EVENTS_OF_CHECK = 512;
@@ -111,12 +112,14 @@ function withoutRandomLies(subject: Subject, seed: string): Edit[] {
 
 /** The run with each fault as it was performed, so that its steps need no timeline. */
 function replay({ subject, seed, steps: given }: Failure): { steps: Step[]; world: World } {
-  const world = new World(subject.prepare(seed).world, timed);
-  world.director = new UnderSearch(world.director);
-  const notes = new Notes();
+  const notes = new StepNotes();
   const { steps } = notes;
-  notes.follow(world);
-  world.observer = {
+  let world!: World;
+  const resolving: RunObserver = {
+    begin(begun) {
+      world = begun;
+      notes.begin(world);
+    },
     beforeEvent: (event) => notes.beforeEvent(event),
     afterEvent() {},
     onFault(done) {
@@ -127,7 +130,7 @@ function replay({ subject, seed, steps: given }: Failure): { steps: Step[]; worl
       if (!('skipped' in done)) steps.push({ ...step, fault });
     },
   };
-  followSteps(world, given);
+  playNow({ subject, seed, steps: given.map(withFaultsGoingOn) }, { observers: [resolving] });
   return { steps, world };
 }
 

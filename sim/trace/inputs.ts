@@ -34,7 +34,7 @@ export function giveInputs(world: World, { notBefore = 0, endsFaults }: StepInpu
 /** Whether the trace has steps that its scenario lacks, so that only its events give its run. */
 export function isAsPlayed(header: TraceHeader, hasSchedule: boolean): boolean {
   if (header.asPlayed === true) return true;
-  // The header does not say so in a trace up to version 0.11.0, or one of `recordSteps`.
+  // The header does not say so in a trace up to version 0.11.0.
   return header.order === 'untimed' && !hasSchedule;
 }
 

@@ -19,7 +19,7 @@ import {
   toldStory,
 } from '../../sim/report/index.ts';
 import { openScenario, subjectOf, type Subject } from '../../sim/load/run/index.ts';
-import { recordSteps } from '../../sim/shrink/steps/index.ts';
+import { recordingOf } from '../../sim/play/index.ts';
 import { followSteps, runScenario, stepOf } from '../../sim/trace/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 import { failuresText } from '../../sim/pipeline/index.ts';
@@ -192,8 +192,7 @@ describe('a rule that is independent of time', () => {
       machine: 'mild',
     });
     const { steps, violation } = await failing({ ...declared, faults, network_assumptions });
-    const about = { engine: '', file: slow.file, text: slow.text, mutants: [] };
-    const { bytes } = recordSteps(slow.prepare('1').world, steps, about);
+    const { bytes } = recordingOf({ subject: slow, seed: '1', steps, violation })!;
     expect(replayStory(bytes, slow.catalogue)?.moments.at(-1)?.text).toContain(violation.message);
   });
 

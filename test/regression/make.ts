@@ -7,11 +7,10 @@ import { recordAsScenario } from '../../sim/pipeline/save/as-scenario.ts';
 import { recordWholeRun, type Recording } from '../../sim/play/play.ts';
 import { begin } from '../../sim/play/begin.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
-import { subjectOf, type Subject } from '../../sim/load/run/subject.ts';
+import { subjectOf } from '../../sim/load/run/subject.ts';
 import { editScenario } from '../../sim/scenario/index.ts';
 import { explore } from '../../sim/search/index.ts';
-import { recordSteps, shrink, storyText, type Shrunk } from '../../sim/shrink/steps/index.ts';
-import { packageVersion } from '../../sim/support/package/index.ts';
+import { shrink, storyText, type Shrunk } from '../../sim/shrink/steps/index.ts';
 import { readTrace } from '../../sim/trace/index.ts';
 import { cases, folderOf, safetyOf, scripted, searched, type Case } from './cases.ts';
 import { allTraces, summaryOf } from './traces.ts';
@@ -46,23 +45,15 @@ function recordAgain({ mutant: { id, protocol } }: Case): void {
   const path = `${folderOf(protocol)}/${id}.msgpack`;
   const known = existsSync(path) ? readTrace(readFileSync(path)).trace : null;
   if (known === null) return;
-  const { scenario, seed, order } = known.header;
+  const { scenario, seed } = known.header;
   const subject = subjectOf(scenario.text, scenario.file, catalogue);
-  const bytes =
-    order === 'timed' ? recordWholeRun(subject, seed)?.bytes : recordSchedule(subject, seed);
+  const bytes = recordWholeRun(subject, seed)?.bytes;
   if (bytes !== undefined && readTrace(bytes).trace?.footer?.hash === known.footer?.hash) {
     writeFileSync(path, bytes);
     return;
   }
   process.stderr.write(`${id}: its scenario now gives another run; record it with --anew\n`);
   process.exitCode = 1;
-}
-
-/** The steps of the scenario's schedule, recorded as those of a shrunk run. */
-function recordSchedule(subject: Subject, seed: string): Uint8Array {
-  const { text, file, scenario } = subject;
-  const about = { engine: packageVersion(), file, text, mutants: scenario.mutants };
-  return recordSteps(subject.prepare(seed).world, begin(subject, seed).steps, about).bytes;
 }
 
 function make(one: Case, args: readonly string[]): void {

@@ -6,7 +6,8 @@ import { fingerprintText } from '../../sim/engine/index.ts';
 import { perform } from '../../sim/frontends/campaign/perform.ts';
 import { sourceOf } from '../../sim/load/run/index.ts';
 import { task } from '../../sim/pipeline/find/search.ts';
-import { search, searchFor } from '../../sim/pipeline/index.ts';
+import { failureOf, recordFailure, search, searchFor } from '../../sim/pipeline/index.ts';
+import { playNow } from '../../sim/play/index.ts';
 import { exploreBatch, runBatch, Runner, type Search } from '../../sim/search/index.ts';
 import { slow } from '../helpers/slow.ts';
 
@@ -64,6 +65,24 @@ slow.each([leased, lying])('no strategy of $protocol remembers an earlier run', 
   for (const { strategy } of searched.portfolio.shares) {
     const ends = [1, 2, 3].map((seed) => fingerprintText(used.run(strategy, seed).world));
     expect(fingerprintText(new Runner(searched).run(strategy, 3).world)).toBe(ends[2]);
+  }
+});
+
+slow.each([
+  ['an invariant', 'vote-skip-log-check', 'raft/'],
+  ['a check of progress that the search adds', 'quota-leak', 'liveness/core-makes-progress'],
+])('a run that fails %s has all that it needs to be played and saved', (_, mutant, violated) => {
+  const tested = subject({ protocol: 'raft', cluster_config: { nodes: 3 }, mutants: [mutant] });
+  const { found } = exploreBatch(searchFor({ subject: tested, seed: String(SEED) }), 0, 500);
+  const value = fc
+    .sample(schedules(tested), { seed: SEED, numRuns: found!.run + 1 })
+    .find(({ violation }) => violation !== null);
+  for (const failure of [failureOf(tested, found!), value!.caught()!]) {
+    const { invariant, event } = failure.violation;
+    expect(invariant).toContain(violated);
+    expect(playNow(failure).violation).toMatchObject({ invariant, event });
+    const kept = recordFailure({ failure, shrunk: null });
+    expect(kept?.trace.footer?.violation?.invariant).toBe(invariant);
   }
 });
 

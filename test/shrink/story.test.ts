@@ -3,15 +3,15 @@ import { describe, expect, test } from 'vitest';
 import { timed, World, type Violation } from '../../sim/engine/index.ts';
 import {
   applyVariant,
-  recordSteps,
   scheduleOf,
   shrink,
   shrunkScenario,
   storyText,
   type Shrunk,
 } from '../../sim/shrink/steps/index.ts';
-import { followSteps, readTrace } from '../../sim/trace/index.ts';
+import { followSteps } from '../../sim/trace/index.ts';
 import { replayPrepared, runScenario } from '../../sim/trace/run-scenario.ts';
+import { recordingOf } from '../../sim/play/index.ts';
 import { subject } from '../../sim/load/run/subject.ts';
 import { requestFor } from './runs.ts';
 
@@ -79,11 +79,7 @@ describe('a shrunk run', () => {
 
   test('is a trace that replays event by event, and the run of its own scenario', () => {
     const own = shrunkScenario(text, shrunk, schedule ?? [], '1');
-    const about = { engine: 'test', file: 'stale.yaml', text: own, mutants: ['stale-vote-reply'] };
-    const { bytes } = recordSteps(subject(own).prepare('1').world, shrunk.steps, about);
-    const { trace, problem } = readTrace(bytes);
-    expect(problem).toBeNull();
-    if (trace === null) return;
+    const { trace } = recordingOf({ subject: subject(own), seed: '1', steps: shrunk.steps })!;
     expect(replayPrepared(trace, subject(own).prepare('1')).divergence).toBeNull();
     expect(trace.footer?.violation?.event).toBe(trace.events.length - 1);
     expect(runScenario(subject(own).prepare('1')).hash).toBe(trace.footer?.hash);

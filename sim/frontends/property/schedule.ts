@@ -1,14 +1,14 @@
 /** A run as a fast-check value: its sequence of named events, and its outcome. */
 import * as fc from 'fast-check';
-import { expireLeases, type Violation, type World, unlessKnown } from '../../engine/index.ts';
+import { type Violation, type World, unlessKnown } from '../../engine/index.ts';
 import type { ClientHistory } from '../../history/index.ts';
 import { describe, recordFailure, replayRecorded } from '../../pipeline/index.ts';
-import { Notes, variantWorld, type Failure, type Recording } from '../../play/index.ts';
+import { Notes, playNow, variantWorld, type Failure, type Recording } from '../../play/index.ts';
 import type { Origin, SavedFailure } from '../../pipeline/index.ts';
 import type { ShrunkFailure } from '../../shrink/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { variantOf, type Shrunk, type Variant } from '../../shrink/steps/index.ts';
-import { findOldest, followSteps, wantedOf, type Step } from '../../trace/index.ts';
+import type { Step } from '../../trace/index.ts';
 import { blamedIn, historyIn, holdsIn, runContextOf, createRunContext } from './holds.ts';
 import { withStoryOf } from './story.ts';
 
@@ -185,18 +185,10 @@ function finalWorldOf(minimized: ShrunkFailure, { variant, steps }: Shrunk): Wor
 /** Performs the steps that are still possible, then runs the end-of-run checks. */
 function follow(subject: Subject, seed: string, variant: Variant, steps: readonly Step[]): Ended {
   const notes = new Notes();
-  const world = variantWorld(subject, variant, seed, null);
-  if (world === null) throw new Error('the variant of a schedule has to exist');
-  notes.watch(world);
-  for (const step of steps) {
-    // Removing a step must not prolong a lease.
-    const wanted = step.fault === undefined ? wantedOf(world, step.identity) : null;
-    const event =
-      wanted &&
-      (findOldest(world, wanted, step.nth) ?? findOldest(world, { ...wanted, content: null }));
-    if (event !== null) expireLeases(world, event);
-    followSteps(world, [step]);
-  }
+  const world = playNow(
+    { subject, seed, variant, steps },
+    { observers: [notes], endsLeases: true },
+  );
   const atEnd = world.violation === null && world.finish() !== null;
   const { violation } = world;
   const recorded = { steps: notes.steps, labels: notes.labels, atEnd };

@@ -3,12 +3,11 @@ import { timed } from '../../engine/index.ts';
 import { perSubject, type Subject } from '../../load/run/index.ts';
 import {
   assertListed,
-  failureOf,
   HarmSearch,
   recordFailure,
   searchFor,
   searchOf,
-  tuned,
+  subjectOfRun,
   type Player,
   type SeededRun,
 } from '../../pipeline/index.ts';
@@ -91,11 +90,7 @@ export class SeededRuns {
     };
     evidence.addRun({ subject: untuned, seed: String(runSeed), record }, world);
     evidence.tally.searched = (evidence.tally.searched ?? 0) + 1;
-    // The scenario of a timed failure also states the usual run of its test.
-    const timedFailure = violation && timeline && { worldSeed, violation, timeline };
-    const subject = timedFailure
-      ? failureOf(untuned, { ...timedFailure, steps: [], atEnd: false }).subject
-      : tuned(untuned, worldSeed);
+    const subject = subjectOfRun(untuned, played);
     const tell: Ended['tell'] = () => {
       const before = begin(subject, worldSeed, timed, timeline);
       const notes = new Notes();

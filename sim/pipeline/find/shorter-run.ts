@@ -7,8 +7,8 @@ import { tryChanged, withFields } from '../../load/run/index.ts';
 import { nodeKindOf, setting } from '../../scenario/index.ts';
 import type { Found } from '../../search/index.ts';
 import type { Shrunk } from '../../shrink/steps/index.ts';
-import { followSteps } from '../../trace/index.ts';
-import { shrinkRequestOf, type ShrunkFailure } from '../../shrink/index.ts';
+import { playNow } from '../../play/index.ts';
+import type { ShrunkFailure } from '../../shrink/index.ts';
 import { repeatRun, search } from './search.ts';
 import { randomStrategies } from './strategies.ts';
 import type { Target } from '../target.ts';
@@ -102,9 +102,8 @@ function readableEpochs(long: ShrunkFailure): number {
   // Time, and not the number of epochs, makes a timed run long.
   const isTimed = failure.timeline !== undefined;
   if (shrunk === null || isTimed || nodeKindOf(failure.subject).runsPrograms === true) return 0;
-  const world = shrinkRequestOf(failure).makeWorld(shrunk.variant);
-  if (world === null) return 0;
-  followSteps(world, shrunk.steps);
+  const { subject, seed } = failure;
+  const world = playNow({ subject, seed, variant: shrunk.variant, steps: shrunk.steps });
   const epochs = world.nodes.map(({ state, index }) =>
     state === null || world.isByzantine(index) ? 0 : world.protocol.observe(state).epoch,
   );

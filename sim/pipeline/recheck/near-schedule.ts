@@ -54,8 +54,7 @@ export function* nearSchedule(
   }
   const isPunctual = limitsLateness(subject) && subject.scenario.slow_nodes !== true;
   return yield* player.play({ subject, seed }, (prepared) => ({
-    ...prepared,
-    world: isPunctual ? punctual(prepared.world) : prepared.world,
+    ...(isPunctual ? punctual(prepared) : prepared),
     ...guided(prepared, invariant, attempt),
   }));
 }

@@ -23,7 +23,7 @@ export function recordAsPlayed(run: ShrunkFailure): Recording | null {
 
 /** The failure in a scenario that has the settings of its world, but need not have its faults. */
 function inItsWorld({ failure, shrunk }: ShrunkFailure): Failure | null {
-  const { timeline, ...bySteps } = failure;
+  const { timeline, variant: _, ...bySteps } = failure;
   const { subject, seed } = failure;
   if (timeline !== undefined) {
     // The steps have the timeline's faults, so the scenario needs only its duration.
@@ -36,5 +36,5 @@ function inItsWorld({ failure, shrunk }: ShrunkFailure): Failure | null {
   if (bare === null) return null;
   // The shrinker begins when the programs are ready.
   const startup = shrunk === null ? [] : startupOf(bare, seed);
-  return { ...failure, subject: bare, violation, steps: [...startup, ...steps] };
+  return { ...bySteps, subject: bare, violation, steps: [...startup, ...steps] };
 }

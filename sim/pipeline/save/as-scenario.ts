@@ -1,9 +1,6 @@
 /** Writes a violating run as a scenario that reproduces it, and records that scenario's run. */
 import { writtenDemand, type StallCheck } from '../../progress/index.ts';
 import {
-  aboutOf,
-  begin,
-  playNow,
   readyWorld,
   recordWholeRun,
   variantEdits,
@@ -18,15 +15,10 @@ import { shrinkRequestOf, type ShrunkFailure } from '../../shrink/index.ts';
 import { withEndedChecks } from '../failure.ts';
 import { isWithinModel, withPauses } from './pauses.ts';
 import { randomFaultsEnd, showingOnly } from '../../scenario/index.ts';
-import { LONGEST_TEXT, removing, setting, writeEntry, type Edit } from '../../scenario/index.ts';
+import { removing, setting, writeEntry, type Edit } from '../../scenario/index.ts';
 import { faultText, writeFault, type Fault, type WrittenStep } from '../../faults/index.ts';
-import {
-  recordSteps,
-  requestsInFlight,
-  scheduleOf,
-  type Shrunk,
-} from '../../shrink/steps/index.ts';
-import { followSteps, readTrace, type Step } from '../../trace/index.ts';
+import { requestsInFlight, scheduleOf, type Shrunk } from '../../shrink/steps/index.ts';
+import { followSteps, type Step } from '../../trace/index.ts';
 import { draftOf, tryChanged, type Subject } from '../../load/run/index.ts';
 
 /** Null if no scenario leads to the violation. */
@@ -51,10 +43,7 @@ function recordTimeline(
   timeline: RunTimeline,
 ): Recording | null {
   const written = withTimeline(subject, seed, timeline);
-  const record = (one: Subject | null) => {
-    const kept = one && recordWholeRun(one, seed);
-    return kept?.trace.footer?.violation?.invariant === violation.invariant ? kept : null;
-  };
+  const record = (one: Subject | null) => recordIfFailing(one, seed, violation);
   return record(written) ?? record(written && tryChanged(written, sameEndOfFaults(subject)));
 }
 
@@ -135,8 +124,7 @@ function recordStall(
   const inSchedule = isEarly ? [] : closing.map((fault) => writeFault(fault as Fault));
   const schedule = written && [...written, ...inSchedule, ...requests, ...probes];
   const scheduled = schedule && write(schedule, duration, ...(isEarly ? [timeline] : []));
-  const kept = scheduled && recordWholeRun(scheduled, seed);
-  return kept?.trace.footer?.violation?.invariant === violation.invariant ? kept : null;
+  return recordIfFailing(scheduled, seed, violation);
 }
 
 /**
@@ -169,27 +157,25 @@ function recordAsSchedule(subject: Subject, run: Run, seed: string): Recording |
   const { variant, violation } = run;
   const write = (schedule: readonly WrittenStep[]) =>
     tryChanged(subject, variantEdits(subject, variant, violation, schedule, seed));
-  const isViolated = (found: Violation | null) => found?.invariant === violation.invariant;
   const bare = write([]);
   if (bare === null) return null;
   const steps = withPauses(bare.prepare(seed).world, run.steps);
-  const failing = (isExact: boolean): Subject | null => {
+  const record = (isExact: boolean): Recording | null => {
     const fresh = readyWorld(bare.prepare(seed));
     const schedule = scheduleOf(fresh, nameable(fresh, steps), isExact);
-    const written = schedule && write(schedule);
     // A step may name a node that the variant has removed, which makes the schedule invalid.
-    if (!written || !isViolated(playNow({ subject: written, seed }).violation)) return null;
-    return written.text.length > LONGEST_TEXT ? null : written;
+    return recordIfFailing(schedule && write(schedule), seed, violation);
   };
-  const scheduled = failing(false);
   // Random draws depend on the time, and lies on the numbers of requests.
-  const exact = scheduled === null && failing(true);
-  if (exact) return recordWholeRun(exact, seed);
-  if (scheduled === null) return null;
-  // A schedule may move a step (a request is written where it arrives), so record what it does.
-  const done = begin(scheduled, seed).steps;
-  const { bytes, world } = recordSteps(scheduled.prepare(seed).world, done, aboutOf(scheduled));
-  const { trace } = readTrace(bytes);
-  if (trace === null || !isViolated(world.violation)) return null;
-  return { text: scheduled.text, hasSchedule: true, bytes, trace };
+  return record(false) ?? record(true);
+}
+
+/** Null unless the scenario's own run violates the same invariant. */
+function recordIfFailing(
+  subject: Subject | null,
+  seed: string,
+  { invariant }: Violation,
+): Recording | null {
+  const kept = subject && recordWholeRun(subject, seed);
+  return kept?.trace.footer?.violation?.invariant === invariant ? kept : null;
 }

@@ -1,7 +1,6 @@
 /** The shrinker: reduces a failing run to the few events that matter. */
 export { withRequestNumber } from './note.ts';
 export { resolvedFault } from './passes/world.ts';
-export { recordSteps } from './record.ts';
 export { shrunkEdits, shrunkScenario } from './scenario.ts';
 export { requestsInFlight, scheduleOf } from './schedule.ts';
 export { BUDGET_BY_EVENTS, shrink, shrinkSteps } from './shrink.ts';
