@@ -48,6 +48,7 @@ async function writeModules(names) {
 /**
  * Vitest resolves an export as a bundler does, but then lets Node load it. So the choice between
  * the bundle and the separate modules is made one step later, by `imports` in package.json.
+ * In a linked checkout Vitest also takes that step, with the conditions `node` and `development`.
  */
 function deferChoice() {
   for (const name of exported().values()) {

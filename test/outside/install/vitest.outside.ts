@@ -1,6 +1,8 @@
 /** The plugin of `schism/vitest`, as `init` sets it up, with each version of Vitest. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { renameSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { Journey } from './journey.ts';
 import { pinned } from './project.ts';
@@ -65,3 +67,24 @@ test.for(['vitest@4.1.12', pinned('vitest')])(
     expect(project.read('out/.gitignore')).toMatch(/^\/.*\.msgpack$/m);
   },
 );
+
+// Vitest transforms what lies outside node_modules. The separate modules install no plugin.
+test('a property gets the bundle from a linked package', async () => {
+  const linking = new Journey();
+  await linking.installSchism();
+  await linking.run('npm install --save-dev vitest fast-check');
+  const installed = join(linking.folder, 'node_modules/schism');
+  const checkout = join(linking.folder, 'checkout');
+  renameSync(installed, checkout);
+  symlinkSync(checkout, installed);
+  linking.write(
+    'linked.test.mjs',
+    `import * as fc from 'fast-check';
+    import { schedules, subject } from 'schism/property';
+    import { test } from 'vitest';
+    const raft = subject({ protocol: 'raft', cluster_config: { nodes: 3 }, duration: '1s' });
+    test('Raft', { timeout: 300_000 }, () =>
+      fc.assert(fc.property(schedules(raft), (run) => run.holds()), { seed: 1, numRuns: 20 }));`,
+  );
+  expect(await linking.run(`node ${VITEST} run linked.test`)).toContain('passed: 20 runs');
+});
