@@ -2,12 +2,13 @@
 import { encode } from '@msgpack/msgpack';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { traceDecoder, traceEncoder } from '../../sim/trace/file/codec.ts';
+import { RunEncoder, traceDecoder, traceEncoder } from '../../sim/trace/file/codec.ts';
 import { scan } from '../../sim/trace/file/scan.ts';
 
-const back = (value: unknown) => {
+const back = (value: object) => {
   const bytes = traceEncoder().encode(value);
   expect(scan(bytes)).toBeNull();
+  expect(new RunEncoder().encode(value)).toEqual(bytes);
   return traceDecoder().decode(bytes);
 };
 

@@ -4,6 +4,8 @@
  * therefore written as an extension type that preserves them.
  */
 import { Decoder, Encoder, ExtData } from '@msgpack/msgpack';
+import { isForkable } from '../../engine/index.ts';
+import { plainCopy } from '../own.ts';
 import { maxDepth, ODD } from './scan.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -15,6 +17,37 @@ const extensionCodec = { tryToEncode, decode: decodeUnsafe };
 
 export function traceEncoder(): Encoder {
   return new Encoder({ ignoreUndefined: true, maxDepth, extensionCodec });
+}
+
+/** Encodes the values of a run, which may hold forkable ones. */
+export class RunEncoder {
+  private readonly careful = traceEncoder();
+  private readonly direct = new Encoder({
+    ignoreUndefined: true,
+    maxDepth,
+    extensionCodec: { ...extensionCodec, tryToEncode: () => null },
+  });
+
+  /** The next call overwrites the result. */
+  encode(value: object): Uint8Array {
+    return isOrdinary(value)
+      ? this.direct.encodeSharedRef(value)
+      : this.careful.encodeSharedRef(plainCopy(value));
+  }
+}
+
+/** Whether the library writes the value as it is. Asking costs far less than a copy. */
+function isOrdinary(value: unknown): boolean {
+  if (typeof value === 'string') return !isUnsafeText(value);
+  if (typeof value === 'number' || typeof value === 'boolean') return true;
+  if (typeof value !== 'object') return value === undefined;
+  if (value === null) return true;
+  if (Array.isArray(value)) return value.every(isOrdinary);
+  if (value.constructor !== Object || isForkable(value)) return false;
+  for (const field in value) {
+    if (isUnsafeField(field) || !isOrdinary((value as Fields)[field])) return false;
+  }
+  return true;
 }
 
 export function traceDecoder(): Decoder {
@@ -45,10 +78,13 @@ function tryToEncode(value: unknown): ExtData | null {
 function hasUnsafeText(value: object): boolean {
   if (Array.isArray(value)) return value.some(isUnsafeText);
   for (const field of Object.keys(value)) {
-    if (field === '__proto__' || isUnsafeText(field) || isUnsafeText((value as Fields)[field]))
-      return true;
+    if (isUnsafeField(field) || isUnsafeText((value as Fields)[field])) return true;
   }
   return false;
+}
+
+function isUnsafeField(field: string): boolean {
+  return field === '__proto__' || isUnsafeText(field);
 }
 
 /** Whether this is a string that the library would change. */

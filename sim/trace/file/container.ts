@@ -1,5 +1,15 @@
 /** The container of a trace: a magic number, then frames, each with its length and its checksum. */
-import crc32 from 'crc-32';
+import portable from 'crc-32';
+
+type Crc32 = (bytes: Uint8Array, before?: number) => number;
+
+interface Host {
+  readonly process?: { getBuiltinModule?(name: 'node:zlib'): { readonly crc32: Crc32 } };
+}
+
+/** A browser has no zlib. Node's gives the same values, and V8 need not compile it. */
+const crc32: Crc32 =
+  (globalThis as Host).process?.getBuiltinModule?.('node:zlib').crc32 ?? portable.buf;
 
 /** As in PNG: a byte above 127, a name, and line endings that a text-mode copy would change. */
 export const magic = Uint8Array.of(0x89, 0x53, 0x43, 0x48, 0x0d, 0x0a, 0x1a, 0x0a);
@@ -32,6 +42,6 @@ export function frame(type: number, payload: Uint8Array): Uint8Array {
 
 /** The CRC-32 over type, length and payload of the frame that lies in [from, to). */
 export function checksum(bytes: Uint8Array, from: number, to: number): number {
-  const ofHead = crc32.buf(bytes.subarray(from, from + 5));
-  return crc32.buf(bytes.subarray(from + frameHead, to), ofHead) >>> 0;
+  const ofHead = crc32(bytes.subarray(from, from + 5));
+  return crc32(bytes.subarray(from + frameHead, to), ofHead) >>> 0;
 }

@@ -1,18 +1,20 @@
 /** Writes a trace frame by frame, so that a long run needs no memory for past events. */
 import { snapshotEvery, type TraceEvent, type TraceHeader, type TraceStart } from '../format.ts';
-import { plainCopy } from '../own.ts';
-import { listHead, traceEncoder } from './codec.ts';
+import { listHead, RunEncoder } from './codec.ts';
 import { frame, FrameType, magic } from './container.ts';
 
 /** Receives the chunks of a file in order. */
 export type Sink = (part: Uint8Array) => void;
 
+const HEAD_OF_ONE = listHead(1).length;
+
 export class FrameWriter {
   private readonly sink: Sink;
-  private readonly encoder = traceEncoder();
-  /** The bytes of the events that are in no frame yet. */
-  private pending: Uint8Array[] = [];
+  private readonly encoder = new RunEncoder();
+  /** It begins with the bytes of the events that are in no frame yet. */
+  private pending = new Uint8Array(0);
   private pendingSize = 0;
+  private pendingEvents = 0;
   private written = 0;
 
   constructor(sink: Sink, header: TraceHeader, start: TraceStart) {
@@ -33,16 +35,14 @@ export class FrameWriter {
   /** Returns true if a snapshot may follow. If encoding throws, nothing is written. */
   event(event: TraceEvent): boolean {
     // As the only item of a list, it has the depth that it will have in its frame.
-    const bytes = this.encode([event]).subarray(listHead(1).length);
-    this.pending.push(bytes);
-    this.pendingSize += bytes.length;
+    this.append(this.encoder.encode([event]).subarray(HEAD_OF_ONE));
     const isFull = (event.index + 1) % snapshotEvery === 0;
     if (isFull) this.flush();
     return isFull;
   }
 
   encode(value: object): Uint8Array {
-    return this.encoder.encode(plainCopy(value));
+    return this.encoder.encode(value).slice();
   }
 
   /** Writes the buffered events, then a frame with one value. */
@@ -58,11 +58,23 @@ export class FrameWriter {
 
   /** Writes the buffered events as a frame. */
   flush(): void {
-    const { pending } = this;
-    if (pending.length === 0) return;
-    this.pending = [];
+    if (this.pendingEvents === 0) return;
+    const parts = [listHead(this.pendingEvents), this.pending.subarray(0, this.pendingSize)];
+    this.pendingEvents = 0;
     this.pendingSize = 0;
-    this.sink(frame(FrameType.events, joinParts([listHead(pending.length), ...pending])));
+    this.sink(frame(FrameType.events, joinParts(parts)));
+  }
+
+  private append(event: Uint8Array): void {
+    const size = this.pendingSize + event.length;
+    if (size > this.pending.length) {
+      const larger = new Uint8Array(2 * size);
+      larger.set(this.pending);
+      this.pending = larger;
+    }
+    this.pending.set(event, this.pendingSize);
+    this.pendingSize = size;
+    this.pendingEvents++;
   }
 }
 
