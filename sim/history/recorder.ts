@@ -38,18 +38,16 @@ interface Scripted {
 
 export class Recorder implements HistorySink {
   /** How many operations have ended. */
-  answers: number;
-  private last: Note | null;
+  answers = 0;
+  private begun = 0;
+  private confirmed = 0;
+  private failed = 0;
+  private last: Note | null = null;
   /** The scripted requests in the history, in their order. Forks share the list. */
-  private scripted: readonly Scripted[];
-
-  constructor(last: Note | null = null, answers = 0, scripted: readonly Scripted[] = []) {
-    this.last = last;
-    this.answers = answers;
-    this.scripted = scripted;
-  }
+  private scripted: readonly Scripted[] = [];
 
   invoked(client: number, sequence: number, command: Command, at: number, event: number): void {
+    this.begun++;
     this.note(client, sequence, command, false, at, event);
   }
 
@@ -61,6 +59,8 @@ export class Recorder implements HistorySink {
     event: number,
   ): void {
     this.answers++;
+    if (completion.type === 'ok') this.confirmed++;
+    if (completion.type === 'fail') this.failed++;
     this.note(client, sequence, completion, true, at, event);
   }
 
@@ -99,20 +99,15 @@ export class Recorder implements HistorySink {
     return { client: last.client, completion: last.what as Completion };
   }
 
-  /** How many operations have each outcome; cheaper than `history`. Open ones are `info`. */
+  /** How many operations have each outcome. Open ones are `info`. */
   outcomes(): { ok: number; fail: number; info: number } {
-    let [begun, ok, fail] = [0, 0, 0];
-    for (let note = this.last; note !== null; note = note.previous) {
-      if (!note.isEnd) begun++;
-      else if (note.what.type === 'ok') ok++;
-      else if (note.what.type === 'fail') fail++;
-    }
+    const { begun, confirmed: ok, failed: fail } = this;
     return { ok, fail, info: begun - ok - fail };
   }
 
   /** O(1): past notes are shared. */
   fork(): Recorder {
-    return new Recorder(this.last, this.answers, this.scripted);
+    return Object.assign(new Recorder(), this);
   }
 
   /** Hashes the operations and their order, but not their times. O(new notes). */

@@ -5,28 +5,40 @@ import { historyOf, type ClientHistory } from '../../history/index.ts';
 import type { StoryLine } from '../../trace/index.ts';
 import { list, ms } from '../../faults/index.ts';
 
+interface Received {
+  readonly server: string;
+  readonly answer: Answer;
+}
+
 /** Which servers gave the answer that ended an operation. A client may wait for several. */
 export class Answers {
   /** By the event at which an operation ended. */
   readonly servers = new Map<number, readonly string[]>();
   /** By client: the responses since its latest invocation. */
-  private readonly received = new Map<number, (Answer & { readonly server: string })[]>();
+  private readonly received = new Map<number, Received[]>();
 
   before({ nodeIds }: WorldView, { kind, actor, from, payload }: PendingEvent): void {
-    const [client, server = ''] = [actor - nodeIds.length, nodeIds[from]];
+    const client = actor - nodeIds.length;
     if (kind === EventKind.invoke) this.received.set(client, []);
     if (kind === EventKind.response)
-      this.received.get(client)?.push({ ...(payload as Answer), server });
+      this.received.get(client)?.push({ server: nodeIds[from] ?? '', answer: payload as Answer });
   }
 
   ended({ eventIndex }: WorldView, client: number, sequence: number): void {
-    const all = (this.received.get(client) ?? []).flatMap(({ response, ...one }) =>
-      one.sequence === sequence && response.type === 'ok' ? { ...one, value: response.value } : [],
+    const all = (this.received.get(client) ?? []).filter(
+      ({ answer }) => answer.sequence === sequence && answer.response.type === 'ok',
     );
-    const believed = all.length > 1 ? exactText(all.at(-1)?.value) : null;
-    const same = all.filter(({ value }) => believed === null || exactText(value) === believed);
-    this.servers.set(eventIndex, [...new Set(same.map(({ server }) => server))]);
+    this.servers.set(eventIndex, all.length > 1 ? agreeingWithLast(all) : all.map(serverOf));
   }
+}
+
+const serverOf = ({ server }: Received): string => server;
+
+function agreeingWithLast(all: readonly Received[]): string[] {
+  const texts = all.map(({ answer: { response } }) =>
+    response.type === 'ok' ? exactText(response.value) : null,
+  );
+  return [...new Set(all.filter((_, i) => texts[i] === texts.at(-1)).map(serverOf))];
 }
 
 /** One line for each fact of the violation that is a client operation, in time order. */

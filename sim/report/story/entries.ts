@@ -128,12 +128,12 @@ export class Entries {
       if (last.index < log.firstIndex || hasEntry(log, last)) break;
       keep--;
     }
-    const lost = known.splice(keep);
+    const lost = keep < known.length ? known.splice(keep) : [];
     const from = Math.max(
       log.firstIndex,
       (known.at(-1)?.index ?? log.lastIndex - MAX_REMEMBERED) + 1,
     );
-    known.push(...entriesOf(log, from));
+    for (let i = from; i <= log.lastIndex; i++) known.push(entryAt(log, i));
     if (known.length > 2 * MAX_REMEMBERED) known.splice(0, known.length - MAX_REMEMBERED);
     return lost;
   }
@@ -162,10 +162,10 @@ export class Entries {
 
   private decide(entry: Entry): void {
     const { index, request } = entry;
-    if (this.left.has(keyOf(entry))) this.left.set(keyOf(entry), true);
-    this.decidedAt.set(index, [...(this.decidedAt.get(index) ?? []), entry]);
+    if (this.left.size > 0 && this.left.has(keyOf(entry))) this.left.set(keyOf(entry), true);
+    this.decidedAt.set(index, this.decidedAt.get(index)?.concat(entry) ?? [entry]);
     this.decidedAt.delete(index - 2 * MAX_REMEMBERED);
-    if (request !== null && this.dropped.get(idOf(request)) === null) {
+    if (request !== null && this.dropped.size > 0 && this.dropped.get(idOf(request)) === null) {
       this.dropped.set(idOf(request), index);
     }
   }
