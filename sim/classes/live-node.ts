@@ -294,12 +294,13 @@ export class LiveNode implements Owner {
       if (isNew) this.step.confirmed = [...confirmed, request];
     };
     this.attempt(submit, answer, (error) => {
-      const text = textOf(error);
+      const isRefused = (error as Error | null)?.name === 'NoEffect';
+      // Refusals are frequent, and writing a stack is slow.
+      const text = isRefused && error instanceof Error ? String(error) : textOf(error);
       if (isBugInSubmit(text)) return this.crash(error);
       const firstLine = text.split('\n', 1).join('');
       this.noteSubmission(request, 'threw', firstLine);
       this.print(`submit rejected: ${firstLine}`);
-      const isRefused = (error as Error | null)?.name === 'NoEffect';
       if (isRefused) note('refused');
       else note('threw', firstLine);
       respond({ type: 'error', code: isRefused ? 'LEADER_NOT_FOUND' : 'QUORUM_UNREACHABLE' });

@@ -37,3 +37,19 @@ slow.each([
   expect(code, said).toBe(2);
   expect(said).toContain('the rule always/rule');
 });
+
+const TICKING = `export default () => {
+  let ticks = 0;
+  setInterval(() => ticks++, 50);
+  return { receive() {}, observe: () => ({ isLate: ticks > 12 }) };
+};`;
+
+slow.each([
+  ['a change', '(nodes) => nodes.every(({ isLate }) => !isLate)', ''],
+  ['the time', '(nodes, { nowMs }) => nowMs < 200 || nowMs > 400', ''],
+  ['its own count of events', '() => ++calls !== 10', 'let calls = 0;'],
+])("a class's rule sees %s among events that change nothing", async (_, rule, before) => {
+  const keys = { protocol: project.write('mjs', TICKING), cluster_config: { nodes: 1 } };
+  const { said } = await project.ask({ ...keys, ...project.rule('always', rule, before) });
+  expect(said).toContain('does not hold');
+});
