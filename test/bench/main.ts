@@ -32,7 +32,7 @@ const benches: Readonly<Record<string, Bench>> = {
     run: async () => (await import('./whole-class/lies.ts')).classLiesBench(),
   },
   'own-module': {
-    what: "events per CPU second of Raft as a user's module, beside the built-in one (goal: 0.8)",
+    what: "events per CPU second of Raft as a module and as a class, beside the built-in one",
     run: async () => (await import('./own-module.ts')).ownModuleBench(),
   },
   rules: {
@@ -43,10 +43,10 @@ const benches: Readonly<Record<string, Bench>> = {
     what: 'time, memory and bytes of trace per event from 5 to 1,000 nodes',
     run: async () => (await import('./nodes.ts')).nodesBench(values.only),
   },
-  'long-run': {
-    what: 'processor time of a long `schism run` and of its replay, beside another checkout',
+  waits: {
+    what: 'a long run, its replay, a passing property and searches, beside another checkout',
     onRequest: true,
-    run: async () => (await import('./long-run.ts')).longRunBench(values),
+    run: async () => (await import('./waits/index.ts')).waitsBench(values),
   },
   search: {
     what: 'what strategies cost beside the bare loop',

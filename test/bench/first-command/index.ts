@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { readmeProperty } from '../../readme/blocks.ts';
 import { BUILT } from '../process.ts';
-import { figure, type Row } from '../table.ts';
+import { figure, median, type Row } from '../table.ts';
 
 interface Flags {
   readonly against?: string;
@@ -130,10 +130,4 @@ function secondsOf({ command, exitCode = 0, prepare }: Job, clone: Clone): numbe
   const [, , err, seconds] = output.map(String);
   if (status !== exitCode) throw new Error(`${command} ended with ${status}\n${err}`);
   return Number(seconds);
-}
-
-function median(numbers: readonly number[]): number {
-  const sorted = numbers.toSorted((a, b) => a - b);
-  const middle = (sorted.length - 1) / 2;
-  return ((sorted[Math.floor(middle)] ?? NaN) + (sorted[Math.ceil(middle)] ?? NaN)) / 2;
 }

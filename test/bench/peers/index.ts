@@ -1,17 +1,24 @@
 /** One Paxos with three bugs, under the built command, plain fast-check and Spin. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { BUILT, costOf, type Cost } from '../process.ts';
 import { figure, type Row } from '../table.ts';
 import { hasSpin, spin, type Model } from './spin.ts';
 
 const BUGS = [1, 2, 3];
 
-export function peersBench({ seed = '1,2,3,4,5' }: { readonly seed?: string }): object {
+interface Flags {
+  readonly seed?: string;
+  readonly against?: string;
+}
+
+export function peersBench({ seed = '1,2,3,4,5', against }: Flags): object {
   const folder = mkdtempSync(join(tmpdir(), 'schism-peers-'));
   try {
-    const goals = [3, 5].flatMap((nodes) => besideFastCheck(nodes, seed.split(','), folder));
+    const goals = [3, 5].flatMap((nodes) =>
+      besideFastCheck(nodes, seed.split(','), folder, against),
+    );
     return { spin: hasSpin() ? besideSpin(folder) : 'skipped: install spin and gcc', goals };
   } finally {
     rmSync(folder, { recursive: true });
@@ -19,13 +26,22 @@ export function peersBench({ seed = '1,2,3,4,5' }: { readonly seed?: string }): 
 }
 
 /** The tools take turns, so that the load of the machine affects both alike. */
-function besideFastCheck(nodes: number, seeds: readonly string[], folder: string): Row[] {
+function besideFastCheck(
+  nodes: number,
+  seeds: readonly string[],
+  folder: string,
+  against: string | undefined,
+): Row[] {
   const script = join(import.meta.dirname, 'paxos-fast-check.mjs');
   const ours: Cost[] = [];
   const theirs: Cost[] = [];
+  const other: Cost[] = [];
   for (const bug of BUGS) {
     for (const seed of seeds) {
-      ours.push(search({ nodes, proposers: nodes, bug }, ['--seed', seed, '--jobs', '1'], folder));
+      const model = { nodes, proposers: nodes, bug };
+      const flags = ['--seed', seed, '--jobs', '1'];
+      ours.push(search(model, flags, folder));
+      if (against !== undefined) other.push(search(model, flags, folder, against));
       theirs.push(costOf([script, String(nodes), String(bug), seed]));
     }
   }
@@ -43,7 +59,17 @@ function besideFastCheck(nodes: number, seeds: readonly string[], folder: string
       goal: { atMost: 0 },
       baseline: `fast-check: ${missesIn(theirs)}`,
     },
+    ...(other.length === 0 ? [] : [besideCheckout(nodes, ours, other)]),
   ];
+}
+
+function besideCheckout(nodes: number, here: readonly Cost[], there: readonly Cost[]): Row {
+  return {
+    what: `${nodes} nodes: times as fast as the other checkout`,
+    measured: meanSeconds(there) / meanSeconds(here),
+    goal: { atLeast: 1 },
+    baseline: `${figure(meanSeconds(here))} s here, ${figure(meanSeconds(there))} s there`,
+  };
 }
 
 function besideSpin(folder: string): object {
@@ -62,11 +88,18 @@ function besideSpin(folder: string): object {
   return { bugs, exhaustive };
 }
 
-function search({ nodes, proposers, bug }: Model, flags: readonly string[], out: string): Cost {
+function search(
+  { nodes, proposers, bug }: Model,
+  flags: readonly string[],
+  out: string,
+  checkout = '.',
+): Cost {
   process.env['BUG'] = String(bug);
   process.env['PROPOSERS'] = String(proposers);
-  const file = join(import.meta.dirname, `paxos-${nodes}.yaml`);
-  const cost = costOf([BUILT, 'search', file, '--json', '--out', out, ...flags], [0, 1]);
+  // The module imports the package that it lies in.
+  const file = `test/bench/peers/paxos-${nodes}.yaml`;
+  const args = [BUILT, 'search', file, '--json', '--out', resolve(out), ...flags];
+  const cost = costOf(args, [0, 1], checkout);
   if (cost.out === '') throw new Error(`${BUILT} printed no result; run \`npm run build\` first`);
   return cost;
 }
