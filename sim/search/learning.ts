@@ -6,8 +6,13 @@ import { crashes } from './strategies/crashes.ts';
 import { drain } from './strategies/timed.ts';
 import { timelines } from './strategies/timelines.ts';
 
-/** One run in `oneIn` learns `factor` times longer, and so on for some steps. */
-const LEARNING = { oneIn: 4, factor: 8, steps: 3, stepsIfCostlyToCopy: 2 };
+/** One run in `oneIn` learns `factor` times longer, and of those some take the next step too. */
+export type Lengths = readonly { readonly oneIn: number; readonly factor: number }[];
+
+const STEP = { oneIn: 4, factor: 8 };
+const GRADUAL: Lengths = [STEP, STEP, STEP];
+/** A longer run of such a world would take minutes. */
+const MOST_IF_COSTLY_TO_COPY = 64;
 
 /** Yields between attempts, so that a time limit can end a long run. */
 export type Attempts = Generator<void, Played, void>;
@@ -20,18 +25,22 @@ export function learningRuns(
   context: SearchContext,
   usual: number,
   attempts: (seed: number, budget: number, watch?: Watch) => Attempts,
+  lengths: Lengths = GRADUAL,
 ): Runs {
   const { protocol } = context.copy(0, timed);
   // An attempt delays messages, which such a protocol need not survive.
   if (protocol.assumesSynchrony === true)
     return (context.scope.faults === undefined ? crashes : timelines).begin(context);
+  const most = protocol.isCostlyToCopy === true ? MOST_IF_COSTLY_TO_COPY : Infinity;
   const inSlices = (number: number, watch?: Watch): Attempts => {
     const seed = context.seedOf(number);
     const rng = new Rng(seed + 13);
-    let steps = protocol.isCostlyToCopy === true ? LEARNING.stepsIfCostlyToCopy : LEARNING.steps;
-    let budget = usual;
-    while (steps-- > 0 && rng.below(LEARNING.oneIn) === 0) budget *= LEARNING.factor;
-    return attempts(seed, budget, watch);
+    let times = 1;
+    for (const { oneIn, factor } of lengths) {
+      if (rng.below(oneIn) > 0) break;
+      times *= factor;
+    }
+    return attempts(seed, usual * Math.min(times, most), watch);
   };
   const run: Runs['run'] = (number, watch) => drain(inSlices(number, watch));
   // A class is supervised, which is much cheaper for a whole run than for each event.

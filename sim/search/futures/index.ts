@@ -3,7 +3,7 @@
  * futures from it. So a chain of rare steps costs the sum of their odds, and not their product.
  */
 import { aside, timed, type World } from '../../engine/index.ts';
-import { learningRuns, type Attempts } from '../learning.ts';
+import { learningRuns, type Attempts, type Lengths } from '../learning.ts';
 import { readAtReplacedLeader, rivalsIn } from '../read-probe/index.ts';
 import { Rng } from '../rng.ts';
 import type { Played, SearchContext, SearchStrategy, Watch } from '../search-strategy.ts';
@@ -15,13 +15,21 @@ import { Store } from './store.ts';
 const FRESH_ODDS = 50;
 /** A future has up to this many moves, and one more for each new combination of facts. */
 const SHORT_FUTURE = 2;
+/** A store reaches few deep bugs in under 100 horizons, so no run has a middling length. */
+const LENGTHS: Lengths = [
+  { oneIn: 16, factor: 256 },
+  { oneIn: 12, factor: 4 },
+];
 
 export const futures: SearchStrategy = {
   name: 'futures',
   source: 'multilevel splitting: short futures of worlds with new facts, in time order (Schism)',
   begin: (context) =>
-    learningRuns(context, context.scope.horizon, (seed, events, watch) =>
-      new Explorer(context).run(new Rng(seed), events, watch),
+    learningRuns(
+      context,
+      context.scope.horizon,
+      (seed, events, watch) => new Explorer(context).run(new Rng(seed), events, watch),
+      LENGTHS,
     ),
 };
 
