@@ -6,6 +6,7 @@ import { searchOf } from '../../sim/pipeline/index.ts';
 import { subject } from '../../sim/load/run/index.ts';
 import { explore, only, worldOf } from '../../sim/search/index.ts';
 import type { Found, Search, SearchStrategy } from '../../sim/search/index.ts';
+import { StaleLeader } from '../../sim/search/strategies/stale-leader.ts';
 import { takeover } from '../../sim/search/strategies/takeover.ts';
 import { followSteps } from '../../sim/trace/index.ts';
 import { amount } from '../helpers/amount.ts';
@@ -41,14 +42,18 @@ test.each([
   ['raft', 'read-index'],
   ['multi-paxos', 'lease'],
 ])('takeover gives correct %s with %s two leaders, and no stale read', (protocol, reads) => {
-  const runs = amount(60, 5000);
+  // With leases, half of the runs follow no plan.
+  const runs = amount(60, 5000) * (reads === 'lease' ? 2 : 1);
   const search = searchIn(protocol, takeover, { options: { reads } });
   // The old leader has stepped down by the end of a run, where a probe would look.
+  const planned = new Set<WorldView>();
   const withTwoLeaders = new Set<WorldView>();
   const makeWorld: Search['makeWorld'] = (seed, strategy) => {
     const { config } = search.makeWorld(seed, strategy);
     const monitor: Monitor = {
       afterEvent(world) {
+        if ((world as World).draws.strategy instanceof StaleLeader) return null;
+        planned.add(world);
         const leaders = world.nodes.filter(
           ({ state }) => state !== null && config.protocol.observe(state).leads,
         );
@@ -66,8 +71,8 @@ test.each([
     return new World({ ...config, invariants: [...config.invariants, counting] }, strategy);
   };
   expect(explore({ ...search, makeWorld }, { runs }).found).toBeNull();
-  // With leases, half of the runs follow no plan.
-  expect(withTwoLeaders.size).toBeGreaterThan(runs / (reads === 'lease' ? 4 : 2));
+  expect(planned.size).toBeGreaterThan(runs / 3);
+  expect(withTwoLeaders.size).toBeGreaterThan(planned.size / 2);
 });
 
 test('no progress is demanded of a lone server that the search has kept from acting', () => {
