@@ -32,7 +32,7 @@ const benches: Readonly<Record<string, Bench>> = {
     run: async () => (await import('./whole-class/lies.ts')).classLiesBench(),
   },
   'own-module': {
-    what: "events per CPU second of Raft as a module and as a class, beside the built-in one",
+    what: 'events per CPU second of Raft as a module and as a class, beside the built-in one',
     run: async () => (await import('./own-module.ts')).ownModuleBench(),
   },
   rules: {

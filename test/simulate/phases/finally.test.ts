@@ -78,6 +78,7 @@ slow.each<[string, Check]>([
   ['finally failed: cache: WRONGTYPE', ({ cache }) => cache.get('paths')],
   ["inconclusive: finally reads noted('stord')", ({ noted }) => noted('stord')],
   ['finally returned false', () => false],
+  ['inconclusive: finally returned a number', () => 2],
 ])('it does not pass: %s', async (text, check) => {
   const programs = { cache, api: store(-1) };
   const options = { ...few, duration: '1ms', faults: [], programs, client, finally: check };
@@ -89,6 +90,7 @@ slow.each<[string, Check]>([
   ['a list of such results', () => [1, 2].map((one) => expect(one).toBeLessThan(3))],
   ['a stand-in', ({ cache }) => cache],
   ['its argument', (tools) => tools],
+  ['a count of no problems', () => 0],
   ['a BigInt', () => 1n],
 ])('it may return %s', async (_, check) => {
   const programs = { cache, api: store(-1) };

@@ -24,11 +24,18 @@ export function judgeResult(result: unknown, answers: ReadonlySet<unknown>): Jud
   const isData = (one: unknown): boolean =>
     isRecord(one) ||
     mayHoldProblems(one) ||
-    (isList && (isProblem(one) || typeof one === 'number'));
+    // A number may count problems, and 0 passes however it is meant.
+    (typeof one === 'number' && (isList || one !== 0)) ||
+    (isList && isProblem(one));
   if (own.flat(Infinity).some(isData)) {
-    return { finding: null, ignored: runFact('result-ignored', isList ? 'a list' : 'an object') };
+    return { finding: null, ignored: runFact('result-ignored', kindOf(result)) };
   }
   return { finding: null, ...(items.some(isData) && { ignored: 'answer-ignored' }) };
+}
+
+function kindOf(result: unknown): string {
+  if (typeof result === 'number') return 'a number';
+  return Array.isArray(result) ? 'a list' : 'an object';
 }
 
 const failed = (message: string): Judged => ({ finding: { message, facts: [] } });
