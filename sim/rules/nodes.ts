@@ -15,38 +15,16 @@ function nodeOfClass(id: string, { $disk, $inputs, ...observed }: Fields): Field
   return Object.defineProperties({ id, ...observed }, unlisted);
 }
 
-/** What decides a rule's argument. A class gets a new observation only when it has changed. */
-function sourcesOfClass(world: WorldView): unknown[] {
-  const sources: unknown[] = [];
-  for (const node of world.correctNodes) {
-    const { id, state } = node;
-    if (state === null || hasOverdueLease(world, node)) continue;
-    sources.push(id, world.protocol.observe(state), (state as Fields)['$disk']);
-  }
-  return sources;
-}
-
 export class NodesView implements RuleView {
   readonly aimsFaults = false;
   private readonly rule: UserRule;
-  /** Those of the last call. Null if the rule must be called after the next event anyway. */
-  private sources: readonly unknown[] | null = null;
 
   constructor(rule: UserRule) {
     this.rule = rule;
   }
 
-  /** Most events change nothing that a class shows. But a rule with variables may count them. */
-  update(world: WorldView, isClockStale: boolean): boolean {
-    const { kind, code } = this.rule;
-    if (kind === 'sometimes' && (world as Partial<World>).isBeyondBounds === true) return false;
-    if (kind !== 'always' || world.protocol.isClass !== true || code.changes.length > 0)
-      return true;
-    const before = this.sources;
-    const sources = sourcesOfClass(world);
-    this.sources = sources;
-    if (isClockStale || before?.length !== sources.length) return true;
-    return sources.some((one, i) => one !== before[i]);
+  update(world: WorldView): boolean {
+    return this.rule.kind !== 'sometimes' || (world as Partial<World>).isBeyondBounds !== true;
   }
 
   argument(world: WorldView): Fields[] {
@@ -77,8 +55,6 @@ export class NodesView implements RuleView {
   }
 
   violationsIn(result: RuleResult): KeyedMessage[] {
-    // A run that goes on after this violation has it again, for as long as it lasts.
-    this.sources = null;
     if (typeof result === 'object' || result === true) return violationsIn(result, '');
     const message = result || `"${this.rule.title}" does not hold`;
     return [{ key: protocolKey({ message }), message }];
@@ -102,9 +78,7 @@ export class NodesView implements RuleView {
     return ` (a rule must not rely on getting all ${all} nodes: ${absent.join(', ')})`;
   }
 
-  fork(): NodesView {
-    const copy = new NodesView(this.rule);
-    copy.sources = this.sources;
-    return copy;
+  fork(): this {
+    return this;
   }
 }

@@ -48,6 +48,7 @@ slow.each([
   ['a change', '(nodes) => nodes.every(({ isLate }) => !isLate)', ''],
   ['the time', '(nodes, { nowMs }) => nowMs < 200 || nowMs > 400', ''],
   ['its own count of events', '() => ++calls !== 10', 'let calls = 0;'],
+  ['a count in a closure', '() => next() !== 10', 'const next = ((n) => () => ++n)(0);'],
 ])("a class's rule sees %s among events that change nothing", async (_, rule, before) => {
   const keys = { protocol: project.write('mjs', TICKING), cluster_config: { nodes: 1 } };
   const { said } = await project.ask({ ...keys, ...project.rule('always', rule, before) });
