@@ -17,8 +17,9 @@ export type ResultCache = <Value>(key: unknown) => CachedResult<Value>;
 /** Faster work costs about as much as checking its files. */
 const SLOW_MS = 150;
 
-const isFolder = (path: string): boolean =>
-  statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
+function withoutFolders(paths: readonly string[]): string[] {
+  return paths.filter((path) => statSync(path, { throwIfNoEntry: false })?.isDirectory() !== true);
+}
 
 function listRuntime(): string[] {
   const own = fileURLToPath(import.meta.url);
@@ -44,14 +45,15 @@ export function resultCache(settings: unknown, programs: readonly Executable[]):
     const isUsable = inputs.length === all.length && !runtime.isInspected;
     const keep = (value: Value) => {
       if (!isUsable) return;
-      const first = Math.min(...ofUser.map((one) => one.readAt));
+      const readAt = new Map<string, number>();
+      const note = (paths: readonly string[], time: number): void => {
+        for (const path of paths) readAt.set(path, Math.min(time, readAt.get(path) ?? Infinity));
+      };
+      for (const one of ofUser) note(one.files(), one.readAt);
       // Schism and its stand-ins are loaded once, and other tools write to the folders around them.
-      const ours = [...listRuntime(), ...ofStandIns.flatMap((one) => one.files())];
-      const readAt = new Map(ours.filter((path) => !isFolder(path)).map((path) => [path, first]));
-      for (const one of ofUser) {
-        for (const path of one.files())
-          readAt.set(path, Math.min(one.readAt, readAt.get(path) ?? Infinity));
-      }
+      for (const one of ofStandIns) note(withoutFolders(one.files()), one.readAt);
+      const newest = ofUser.length > 0 ? ofUser : ofStandIns;
+      note(withoutFolders(listRuntime()), Math.min(...newest.map((one) => one.readAt)));
       // A setup may have stored a secret, and `node_modules` goes into images and shared caches.
       const folder = secretVariables.all().length > 0 ? privateCache('results') : undefined;
       store(name, { value, files: [...readAt.keys()] }, (path) => readAt.get(path) ?? 0, folder);
