@@ -1,10 +1,10 @@
 /** The failure that a run of a search has found. */
 import { begin, type Failure } from '../play/index.ts';
 import { timed } from '../engine/index.ts';
-import { changed, withFields, type Subject } from '../load/run/index.ts';
+import { changed, tryChanged, withFields, type Subject } from '../load/run/index.ts';
 import { PROGRESS } from '../progress/index.ts';
 import { formatDuration } from '../support/values/index.ts';
-import { setting } from '../scenario/index.ts';
+import { checksOnlyListed, setting } from '../scenario/index.ts';
 import type { Found, Played, RunTimeline } from '../search/index.ts';
 import { withUsualRun } from './ending/usual-run.ts';
 import { tuned } from './find/tuning.ts';
@@ -35,9 +35,15 @@ export function subjectOfRun(
 
 /** A search makes this check although the scenario may not list it. */
 function withProgress(subject: Subject, seed: string): Subject {
-  if (subject.prepare(seed).world.invariants.some(({ id }) => id === PROGRESS)) return subject;
-  const invariants = [...(subject.scenario.invariants ?? []), PROGRESS];
-  return withFields(subject, changed(subject, setting({ invariants })));
+  const checked = subject.prepare(seed).world.invariants.map(({ id }) => id);
+  if (checked.includes(PROGRESS)) return subject;
+  const { scenario } = subject;
+  // If a violation is expected, a list takes the place of the defaults.
+  const others = checksOnlyListed({ ...scenario, invariants: checked })
+    ? checked
+    : (scenario.invariants ?? []);
+  const listing = tryChanged(subject, setting({ invariants: [...others, PROGRESS] }));
+  return listing === null ? subject : withFields(subject, listing);
 }
 
 /** Converts a search result to a failure, prepending the events of the scenario's schedule. */

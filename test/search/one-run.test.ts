@@ -86,6 +86,16 @@ slow.each([
   }
 });
 
+slow.each(['holds', 'violates'] as const)('a stall that %s keeps its other checks', (expects) => {
+  const keys = { protocol: 'raft', cluster_config: { nodes: 3 }, mutants: ['quota-leak'] };
+  const tested = subject({ ...keys, expect: expects });
+  const { found } = exploreBatch(searchFor({ subject: tested, seed: String(SEED) }), 0, 500);
+  const [before, after] = [tested, failureOf(tested, found!).subject].map((one) =>
+    one.prepare('1').world.invariants.map(({ id }) => id),
+  );
+  expect(after).toEqual([...before!, 'liveness/core-makes-progress']);
+});
+
 test.each([
   ['futures', leased],
   ['turns', leased],

@@ -102,8 +102,9 @@ function readableEpochs(long: ShrunkFailure): number {
   // Time, and not the number of epochs, makes a timed run long.
   const isTimed = failure.timeline !== undefined;
   if (shrunk === null || isTimed || nodeKindOf(failure.subject).runsPrograms === true) return 0;
-  const { subject, seed } = failure;
-  const world = playNow({ subject, seed, variant: shrunk.variant, steps: shrunk.steps });
+  const { subject, seed, isPunctual = false } = failure;
+  const { variant, steps } = shrunk;
+  const world = playNow({ subject, seed, variant, steps, isPunctual });
   const epochs = world.nodes.map(({ state, index }) =>
     state === null || world.isByzantine(index) ? 0 : world.protocol.observe(state).epoch,
   );
