@@ -22,13 +22,13 @@ export function* messagePackParts(
 
 /** Replaces what readers refuse: a lone surrogate, which is not UTF-8, and the key `__proto__`. */
 function readable(value: unknown): unknown {
-  if (typeof value === 'string') return value.replaceAll(/\p{Surrogate}/gu, '\uFFFD');
+  if (typeof value === 'string') return value.toWellFormed();
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map(readable);
-  return Object.fromEntries(
-    Object.entries(value).map(([key, part]) => [
-      key === '__proto__' ? '[__proto__]' : readable(key),
-      readable(part),
-    ]),
-  );
+  const fields: Record<string, unknown> = {};
+  for (const key of Object.keys(value)) {
+    const name = key === '__proto__' ? '[__proto__]' : key.toWellFormed();
+    fields[name] = readable((value as Readonly<Record<string, unknown>>)[key]);
+  }
+  return fields;
 }
