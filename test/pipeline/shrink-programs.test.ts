@@ -192,7 +192,8 @@ describe('a rule that is independent of time', () => {
       machine: 'mild',
     });
     const { steps, violation } = await failing({ ...declared, faults, network_assumptions });
-    const { bytes } = recordingOf({ subject: slow, seed: '1', steps, violation })!;
+    const bytes = recordingOf({ subject: slow, seed: '1', steps, violation })?.bytes;
+    assert(bytes);
     expect(replayStory(bytes, slow.catalogue)?.moments.at(-1)?.text).toContain(violation.message);
   });
 

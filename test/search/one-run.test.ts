@@ -1,6 +1,6 @@
 /** A search, a property, a thread and a campaign make the same run from the same seed. */
 import * as fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { assert, expect, test } from 'vitest';
 import { schedules, subject } from '../../sim/api/property.ts';
 import { fingerprintText } from '../../sim/engine/index.ts';
 import { perform } from '../../sim/frontends/campaign/perform.ts';
@@ -74,10 +74,13 @@ slow.each([
 ])('a run that fails %s has all that it needs to be played and saved', (_, mutant, violated) => {
   const tested = subject({ protocol: 'raft', cluster_config: { nodes: 3 }, mutants: [mutant] });
   const { found } = exploreBatch(searchFor({ subject: tested, seed: String(SEED) }), 0, 500);
-  const value = fc
-    .sample(schedules(tested), { seed: SEED, numRuns: found!.run + 1 })
-    .find(({ violation }) => violation !== null);
-  for (const failure of [failureOf(tested, found!), value!.caught()!]) {
+  assert(found);
+  const caught = fc
+    .sample(schedules(tested), { seed: SEED, numRuns: found.run + 1 })
+    .find(({ violation }) => violation !== null)
+    ?.caught();
+  assert(caught);
+  for (const failure of [failureOf(tested, found), caught]) {
     const { invariant, event } = failure.violation;
     expect(invariant).toContain(violated);
     expect(playNow(failure).violation).toMatchObject({ invariant, event });
@@ -90,10 +93,11 @@ slow.each(['holds', 'violates'] as const)('a stall that %s keeps its other check
   const keys = { protocol: 'raft', cluster_config: { nodes: 3 }, mutants: ['quota-leak'] };
   const tested = subject({ ...keys, expect: expects });
   const { found } = exploreBatch(searchFor({ subject: tested, seed: String(SEED) }), 0, 500);
-  const [before, after] = [tested, failureOf(tested, found!).subject].map((one) =>
+  assert(found);
+  const [before = [], after] = [tested, failureOf(tested, found).subject].map((one) =>
     one.prepare('1').world.invariants.map(({ id }) => id),
   );
-  expect(after).toEqual([...before!, 'liveness/core-makes-progress']);
+  expect(after).toEqual([...before, 'liveness/core-makes-progress']);
 });
 
 test.each([

@@ -1,5 +1,5 @@
 /** The outputs of a shrunk run: a schedule, a scenario, a strict trace and a story. */
-import { describe, expect, test } from 'vitest';
+import { assert, describe, expect, test } from 'vitest';
 import { timed, World, type Violation } from '../../sim/engine/index.ts';
 import {
   applyVariant,
@@ -79,7 +79,8 @@ describe('a shrunk run', () => {
 
   test('is a trace that replays event by event, and the run of its own scenario', () => {
     const own = shrunkScenario(text, shrunk, schedule ?? [], '1');
-    const { trace } = recordingOf({ subject: subject(own), seed: '1', steps: shrunk.steps })!;
+    const trace = recordingOf({ subject: subject(own), seed: '1', steps: shrunk.steps })?.trace;
+    assert(trace);
     expect(replayPrepared(trace, subject(own).prepare('1')).divergence).toBeNull();
     expect(trace.footer?.violation?.event).toBe(trace.events.length - 1);
     expect(runScenario(subject(own).prepare('1')).hash).toBe(trace.footer?.hash);
