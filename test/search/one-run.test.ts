@@ -100,6 +100,14 @@ slow.each(['holds', 'violates'] as const)('a stall that %s keeps its other check
   expect(after).toEqual([...before, 'liveness/core-makes-progress']);
 });
 
+slow('a stall answers for an invariant that holds in it', () => {
+  const keys = { protocol: 'raft', cluster_config: { nodes: 3 }, mutants: ['quota-leak'] };
+  const values = fc.sample(schedules(subject(keys)), { seed: SEED, numRuns: 40 });
+  const stall = values.find(({ violation }) => violation !== null);
+  expect(stall?.violation?.invariant).toBe('liveness/core-makes-progress');
+  expect(stall?.holds('raft/election-safety')).toBe(true);
+});
+
 test.each([
   ['futures', leased],
   ['turns', leased],

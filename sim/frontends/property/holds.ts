@@ -123,11 +123,14 @@ function followToEnd<T extends Run>(first: T, invariant: string): T | null {
   if (hasOnlyOtherWarnings(first, invariant)) return null;
   const hasGonePast = first.subject.scenario.skip?.includes(invariant) === true;
   let run = hasGonePast ? repeated(first, (subject) => checking(subject, invariant)) : first;
+  // The subject of a stall names that check in any case, so only the test's can tell.
+  let listsProgress = checkedIn(runContextOf(first).written).includes(PROGRESS);
   while (run !== null && run.violation !== null) {
     const ending = run.violation.invariant;
     if (ending === invariant) return run;
     // A strategy reports a lack of progress by itself, once its run is over.
-    if (ending === PROGRESS && !checkedIn(run.subject).includes(ending)) return null;
+    if (ending === PROGRESS && !listsProgress) return null;
+    listsProgress &&= ending !== PROGRESS;
     run = onwardFrom(run, ending, invariant);
     // Only generated runs count as evidence; the candidates of a shrink do not.
     if (run === null && invariant !== handlersDoNotThrow.id) {
