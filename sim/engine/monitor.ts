@@ -184,6 +184,8 @@ export interface Invariant {
    * Without this field, a violation in such a run is a warning.
    */
   readonly needsOnlyQuorum?: boolean;
+  /** A Byzantine node that is still lying excuses no stall. `correctOnly` implies this. */
+  readonly holdsDespiteLies?: boolean;
   /** For `eventually`: it is about every learner or client, so a fault of any link excuses it. */
   readonly needsEveryLink?: boolean;
   /**

@@ -105,7 +105,9 @@ export function isToleratedLie(world: World, { kind }: FaultAction): boolean {
 
 /** Whether correct nodes must make progress while fewer than a third of the nodes misbehave. */
 function toleratesLies({ config, nodes, correctNodes }: World): boolean {
-  const isPromised = config.invariants.some((one) => isEventual(one) && one.correctOnly === true);
+  const isPromised = config.invariants.some(
+    (one) => isEventual(one) && (one.correctOnly === true || one.holdsDespiteLies === true),
+  );
   return isPromised && 3 * (nodes.length - correctNodes.length) < nodes.length;
 }
 

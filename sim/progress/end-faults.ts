@@ -20,9 +20,9 @@ export function loseAsPlanned(world: World, { core, losses, interrupted }: Plan)
 /** Ends all faults, and leaves only the nodes of `core` running. */
 export function endFaults(
   world: World,
-  plan: Pick<Plan, 'core' | 'keepsClocks' | 'fastNode' | 'jump'>,
+  plan: Pick<Plan, 'core' | 'keepsClocks' | 'fastNode' | 'jump' | 'behaviours'>,
 ): void {
-  const { core, keepsClocks = false, fastNode = -1, jump } = plan;
+  const { core, keepsClocks = false, fastNode = -1, jump, behaviours } = plan;
   endSearchFaults(world);
   // Correcting a clock is a jump, which a protocol that depends on clocks need not survive.
   const clocks = !keepsClocks && driftBoundOf(world) === null ? ['clocks'] : [];
@@ -40,6 +40,8 @@ export function endFaults(
   }
   const mayDrift = fastNode in world.nodes && !world.usage.isStranded;
   atNodes('clock-drift', mayDrift ? [fastNode] : [], { ppm: FAST_CLOCK_PPM });
+  const liars = core.filter((node) => behaviours !== undefined && world.isByzantine(node));
+  atNodes('byzantine', liars, { behaviours, ppm: 1_000_000 });
 }
 
 export function perform(world: World, fault: FaultAction): void {

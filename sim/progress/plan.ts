@@ -6,7 +6,7 @@ import { hasMemberCheck, isMemberCheck } from './members/checks.ts';
 import { PROBE_US, PROBES, showsDecisions } from './monitors/core-progress.ts';
 import { wholePhaseUs } from './monitors/fault-free-phase.ts';
 import { driftBoundOf, FAR_STEP_US, isLeaderless, type Rng } from '../faults/index.ts';
-import { observe } from '../faults/index.ts';
+import { observe, type BehaviourName } from '../faults/index.ts';
 import { tolerates, type ProgressScope } from './scope.ts';
 import { needsAllNodes, unstatedIn } from './bare-quorum.ts';
 import { availableNodes, decidesByQuorum, drawSurvivors, latestSender } from './core.ts';
@@ -40,6 +40,8 @@ export interface Plan extends LivenessOptions {
   readonly keepsClocks?: boolean;
   /** The clocks of these nodes jump when the other faults end, and are not set right. */
   readonly jump?: { readonly nodes: readonly number[]; readonly byUs: number } | undefined;
+  /** What the Byzantine nodes do to every message, from the end of the other faults on. */
+  readonly behaviours?: readonly BehaviourName[];
   /** Whether the test's own monitors get a phase without faults. */
   readonly hasPhase: boolean;
   /** A quorum that makes the same phase on a copy, for the monitors that may need all nodes. */

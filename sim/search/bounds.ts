@@ -8,7 +8,7 @@ import {
   eventIdentity,
 } from '../engine/index.ts';
 import type { Bounds, Choices, FaultAction, PendingEvent, World } from '../engine/index.ts';
-import { activePartitions, adversaryOf, lieAbout, liesAbout, permits } from '../faults/index.ts';
+import { activePartitions, lieAbout, liesAbout, permits } from '../faults/index.ts';
 import type { Fault, RequestFault } from '../faults/index.ts';
 import { crashOf } from './crash.ts';
 import { partitionAt, partitionCount } from './partitions.ts';
@@ -233,8 +233,7 @@ export class ScopedBounds implements Bounds {
         return partitionAt(world.nodeIds, this.allowedPartitions?.[index] ?? index);
       case ChoiceClass.lie: {
         const message = this.lieAt(index, choices);
-        if (message !== null)
-          return lieAbout(world, adversaryOf(world), message, index % liesAbout);
+        if (message !== null) return lieAbout(world, message, index % liesAbout);
         const [kind, node] = this.nodeFaultAt(index, choices);
         return { kind, nodes: [world.nodeIds[node] as string] };
       }

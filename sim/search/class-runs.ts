@@ -1,5 +1,6 @@
 /** Which runs of a class get the commands of a check of progress. Any strategy's runs may. */
 import { UnderSearch, type World } from '../engine/index.ts';
+import type { BehaviourName } from '../faults/index.ts';
 import {
   availableNodes,
   checkProgress,
@@ -47,31 +48,44 @@ export function withMemberChecks(runs: Runs, context: SearchContext, odds: Odds)
   };
 }
 
+/** How a run with lies goes on during its check of progress. */
+interface Lies {
+  /** What the Byzantine nodes keep doing. Default: they stop. */
+  readonly behaviours?: readonly BehaviourName[];
+  /** The same run without its lies. */
+  readonly control: () => World;
+}
+
 /**
- * Stops the Byzantine nodes, after which the others must decide. A stall counts only if the same
- * check passes `withoutLies`, because a stall that needs no lie is for the test without lies.
+ * The correct nodes must decide. A stall counts only if the control passes the same check with its
+ * Byzantine nodes stopped, because a stall that needs no lie is for the test without lies.
  */
-export function withCheckAfterLies(
+export function withCheckOfLies(
   context: SearchContext,
   number: number,
   played: Played,
-  withoutLies: () => World,
+  { behaviours, control }: Lies,
   watch?: Watch,
 ): Played {
   const { world } = played;
   const { scope } = context;
   if (!canContinue(played)) return played;
-  const losesMessages = scope.drops > 0 && new Rng(context.seedOf(number) + 2).below(4) > 0;
-  const plan: Plan = {
+  const isActive = behaviours !== undefined;
+  const losesMessages =
+    !isActive && scope.drops > 0 && new Rng(context.seedOf(number) + 2).below(4) > 0;
+  const stopped: Plan = {
     ...defaultLiveness,
     core: availableNodes(world).filter((node) => !world.isByzantine(node)),
     losses: losesMessages ? { of: 'all', seed: 0 } : undefined,
     keepsClocks: true,
     hasPhase: false,
     asksMembers: true,
+    // Each node may lead one decision.
+    furtherRounds: isActive ? world.nodes.length - 1 : 0,
   };
+  const plan = isActive ? { ...stopped, core: availableNodes(world), behaviours } : stopped;
   const isExcused: Check['isExcused'] = ({ invariant }) =>
-    isMemberCheck(invariant) && !passesCheck(withoutLies(), { scope, plan }, invariant);
+    isMemberCheck(invariant) && !passesCheck(control(), { scope, plan: stopped }, invariant);
   return checkProgress(played, { scope, plan, isExcused }, watch);
 }
 

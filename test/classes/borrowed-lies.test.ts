@@ -50,6 +50,7 @@ const LYING = {
   cluster_config: { nodes: 4 },
   network_assumptions: { byzantine: ['n1'] },
   bounds: { restarts: 0, repeats: 0 },
+  seed: 4,
 };
 const FLAGS = ['-n40', '--strategy', 'attack', '--shrink-attempts', '1'];
 

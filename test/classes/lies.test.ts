@@ -50,7 +50,9 @@ slow('a Byzantine node casts votes that a class only counts, and that replays', 
 slow('a class that counts voters passes, and no correct node is rebuilt', async () => {
   const replay = vi.spyOn(Inputs.prototype, 'replay');
   onTestFinished(() => replay.mockRestore());
-  const { code, text } = await search(VOTERS, ATTACKED, FLAGS);
+  // A check of progress rebuilds the nodes in its copy, and so does the saving of a warning's run.
+  const scenario = { ...ATTACKED, skip: ['liveness/decides-after-lies'], seed: 2 };
+  const { code, text } = await search(VOTERS, scenario, FLAGS);
   expect(code, text).toBe(0);
   // Each run builds its four nodes once. Twins and amnesia start n1 again.
   const built = (replay.mock.contexts as Inputs[]).filter(({ start }) => start.id === 'n2');

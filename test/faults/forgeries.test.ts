@@ -1,15 +1,9 @@
 /** Forgeries of a certificate: what becomes of the votes of other nodes when a claim changes. */
 import { expect, test } from 'vitest';
-import { rewritten, type Claim } from '../../sim/faults/byzantine/rewrite.ts';
-import {
-  agreeing,
-  agrees,
-  asOwn,
-  forgeryAgainst,
-  forgeryOf,
-  movedTo,
-} from '../../sim/faults/index.ts';
-import { adversaryOf, SeenParts, wordOf, type Forger, type Part } from '../../sim/faults/index.ts';
+import { isEqual } from '../../sim/engine/index.ts';
+import { rewritten, type Claim } from '../../sim/faults/byzantine/edits/rewrite.ts';
+import { agreeing, agrees, asOwn, forgeryAgainst, EDITS, movedTo } from '../../sim/faults/index.ts';
+import { Forger, SeenParts, wordOf, type Part } from '../../sim/faults/index.ts';
 import { oathWorld } from '../helpers/oath.ts';
 import { everyOutcome, property } from '../models/property.ts';
 
@@ -31,10 +25,10 @@ const certificate = {
   votes: [voteOf(1, 'aa'), voteOf(3, 'aa')],
 };
 
-function forgerOf(draw: Forger['draw'], ...messages: readonly object[]): Forger {
-  const seen = new SeenParts(world);
+function forgerOf(draw: Forger['draw'], ...messages: readonly Part[]): Forger {
+  const seen = new SeenParts();
   for (const message of [certificate, ...messages]) seen.add(message);
-  return { seen, self: 'n2', draw, labels: adversaryOf(world).labelsIn(world) };
+  return new Forger(world, 1, draw, seen);
 }
 
 /** `n1 bb n2/0`: its author, its digest, its signer and its tag. */
@@ -102,7 +96,8 @@ property(
       view: 2,
       votes: [voteOf(1, 'aa', 2)],
     });
-    const { view, digest, votes } = forgeryOf(forger, certificate) as Certificate;
+    const forge = trial.below(2) === 0 ? EDITS.claim : EDITS.splice;
+    const { view, digest, votes } = forge(forger, certificate) as Certificate;
     expect(certificate).toEqual(before);
     expect(view).toBeGreaterThanOrEqual(0);
     const known = ['n2/0', 'n1/110', 'n3/130', 'n4/141', 'n1/210'];
@@ -111,16 +106,13 @@ property(
     trial.reach('another digest', digest !== 'aa');
     trial.reach('another view', view !== 1);
     trial.reach('fewer votes', isSame && votes.length === 1);
-    trial.reach(
-      'reversed votes',
-      votes[0] === certificate.votes[1] && votes[1] === certificate.votes[0],
-    );
+    trial.reach('reversed votes', isEqual(votes, certificate.votes.toReversed()));
     trial.reach('only the votes change', isSame && votes.some((vote) => vote.digest !== 'aa'));
   },
 );
 
 test('a forgery against a value names one that was seen, or else a damaged one', () => {
-  const digestsAfter = (...seen: object[]) =>
+  const digestsAfter = (...seen: Part[]) =>
     new Set(
       everyOutcome(
         (draw) => forgeryAgainst(forgerOf(draw, ...seen), voteOf(2, 'aa'), 'aa', false)['digest'],

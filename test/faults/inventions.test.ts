@@ -1,33 +1,36 @@
 /** All lies that a behaviour can tell about one message, and what the adversary remembers. */
 import { expect, test } from 'vitest';
-import { isEqual, EventKind, type Payload, type PendingEvent } from '../../sim/engine/index.ts';
-import { LieContext } from '../../sim/faults/byzantine/context.ts';
-import { damaged, inventions } from '../../sim/faults/byzantine/invent.ts';
+import { isEqual, EventKind } from '../../sim/engine/index.ts';
+import type { Payload, PendingEvent, Plain } from '../../sim/engine/index.ts';
+import { alterationBy } from '../../sim/faults/byzantine/behaviours.ts';
+import { damaged } from '../../sim/faults/byzantine/edits/values.ts';
+import { forge } from '../../sim/faults/byzantine/forge.ts';
 import { Memory } from '../../sim/faults/byzantine/memory.ts';
-import { echo, impersonate, misdate } from '../../sim/faults/byzantine/plausible.ts';
-import { mixEvidence, repeatEvidence, retype } from '../../sim/faults/byzantine/recombine.ts';
 import { isPosition, isSeal } from '../../sim/faults/byzantine/structure.ts';
-import { adversaryOf, leavesOf, withForgedFields } from '../../sim/faults/index.ts';
+import { adversaryOf, anyEdit, EDITS, Forger, leavesOf, Rng } from '../../sim/faults/index.ts';
+import { withForgedFields } from '../../sim/faults/index.ts';
+import type { BehaviourName, Part } from '../../sim/faults/index.ts';
 import { oathWorld } from '../helpers/oath.ts';
 import { echoWorld, inject } from '../helpers/worlds/echo.ts';
 import { everyOutcome, range } from '../models/property.ts';
 
-const makers = { ...inventions, echo, impersonate, misdate, mixEvidence, repeatEvidence, retype };
+/** The edits that only a search uses. */
+const SEARCHED = { echo: EDITS.echo, impersonate: EDITS.otherAuthor };
 const signature = (signer: string) => ({ signer, tag: 7 });
 const vote = (signer: string) => ({ by: signature(signer) });
 const SENDER = 1;
 const RECEIVER = 0;
 
 /** The message goes from n2 to n1. `seen` has earlier messages, of n2 unless a sender is given. */
-test.each<[keyof typeof makers, object, [object, number?][], unknown[]]>([
+test.each<[BehaviourName | keyof typeof SEARCHED, object, [object, number?][], unknown[]]>([
   ['corrupt', { type: 'A' }, [], [null]],
   [
     'corrupt',
     { type: 'A', term: 3, ok: true, text: 'a9', none: null },
     [],
     [
-      { field: 'term', add: 1 },
-      { field: 'term', add: -1 },
+      { field: 'term', value: 4 },
+      { field: 'term', value: 2 },
       { field: 'ok', value: false },
       { field: 'text', value: 'a1' },
       null,
@@ -53,7 +56,7 @@ test.each<[keyof typeof makers, object, [object, number?][], unknown[]]>([
       [{ type: 'A', slot: 2, from: 'n3', size: 2 }, 2],
       [{ type: 'A', slot: 1, from: 'n3', size: 1 }, 2],
     ],
-    [{ instead: { type: 'A', slot: 3, from: 'n2', size: 2 } }],
+    [{ field: 'size', value: 2 }],
   ],
   ['double-vote', { type: 'A', granted: false, term: 0 }, [], [{ field: 'granted', value: true }]],
   ['double-vote', { type: 'A', digest: 'af' }, [], [{ field: 'digest', value: 'a0', also: true }]],
@@ -61,7 +64,10 @@ test.each<[keyof typeof makers, object, [object, number?][], unknown[]]>([
     'replay',
     { type: 'A', x: 1 },
     [[{ type: 'A', x: 1 }], [{ type: 'A', x: 2 }], [{ type: 'A', x: 3 }, 2], [{ type: 'B', x: 4 }]],
-    [{ instead: { type: 'A', x: 2 } }, { instead: { type: 'A', x: 2 }, also: true }],
+    [
+      { field: 'x', value: 2 },
+      { field: 'x', value: 2, also: true },
+    ],
   ],
   [
     'old-value',
@@ -73,7 +79,7 @@ test.each<[keyof typeof makers, object, [object, number?][], unknown[]]>([
     'stale-certificate',
     { type: 'A', proofs: [2] },
     [[{ type: 'A', proofs: null }], [{ type: 'A', proofs: [1] }]],
-    [{ field: 'proofs', value: [1] }],
+    [{ field: 'proofs.0', value: 1 }],
   ],
   [
     'forge',
@@ -87,15 +93,20 @@ test.each<[keyof typeof makers, object, [object, number?][], unknown[]]>([
     [],
     ['n1', 'n3', 'n4'].map((value) => ({ field: 'from', value })),
   ],
-  ['partial-mac', { type: 'A', proofs: [vote('n3')] }, [], [{ field: 'proofs.0.by.tag', add: 1 }]],
+  [
+    'partial-mac',
+    { type: 'A', proofs: [vote('n3')] },
+    [],
+    [{ field: 'proofs.0.by.tag', value: 8 }],
+  ],
   ['lying-view-change', { type: 'Append', term: 1 }, [], [null]],
   [
     'lying-view-change',
     { type: 'ViewChange', prepared: [true, true], none: [] },
     [],
     [
-      { field: 'prepared', value: [] },
-      { field: 'prepared', value: [true] },
+      { instead: { type: 'ViewChange', prepared: [], none: [] } },
+      { instead: { type: 'ViewChange', prepared: [true], none: [] } },
       { field: 'prepared.0', value: false },
       { field: 'prepared.1', value: false },
     ],
@@ -111,13 +122,13 @@ test.each<[keyof typeof makers, object, [object, number?][], unknown[]]>([
     'flood',
     { type: 'A', view: 1, size: 1, term: 'x' },
     [],
-    range(1, 9).map((far) => ({ field: 'view', add: 1000 * far, also: true })),
+    [{ field: 'view', value: 2000, also: true }],
   ],
   [
     'impersonate',
     { type: 'A', from: 'n2' },
     [],
-    ['n3', 'n4'].map((value) => ({ field: 'from', value, also: true })),
+    ['n3', 'n4'].map((value) => ({ field: 'from', value })),
   ],
   [
     'echo',
@@ -127,51 +138,58 @@ test.each<[keyof typeof makers, object, [object, number?][], unknown[]]>([
       [{ type: 'B', from: 'n1', x: 2 }, RECEIVER],
       [{ type: 'B', from: 'n3', x: 3 }, 2],
     ],
-    [{ instead: { type: 'B', from: 'n2', x: 2 }, also: true }],
+    [{ instead: { type: 'B', from: 'n2', x: 2 } }],
   ],
   [
-    'misdate',
-    { type: 'A', view: 5, proofs: [{ view: 2, size: 1 }, { view: 3 }] },
-    [],
-    [
-      null,
-      ...[1, -1].map((by) => ({
-        instead: { type: 'A', view: 5, proofs: [{ view: 2 + by, size: 1 }, { view: 3 + by }] },
-      })),
-    ],
-  ],
-  [
-    'repeatEvidence',
-    { type: 'A', one: [vote('n1')], plain: [1, 2], proofs: ['n1', 'n3', 'n4'].map(vote) },
-    [],
-    ['111', '333', '444', '114', '131', '334', '133', '434', '144'].map((signers) => ({
-      field: 'proofs',
-      value: signers.split('').map((one) => vote(`n${one}`)),
-    })),
-  ],
-  [
-    'mixEvidence',
-    { type: 'A', proofs: [{ type: 'P', ...vote('n1') }] },
-    [[{ type: 'C', ...vote('n3') }, 2], [{ type: 'P', ...vote('n1') }, 0], [{ type: 'X' }]],
-    ['P', 'C'].map((type) => ({ instead: { type: 'A', proofs: [{ type, ...vote('n3') }] } })),
-  ],
-  [
-    'retype',
-    { type: 'A', from: 'n2', ...vote('n2') },
-    [
-      [{ type: 'B', from: 'n3', more: 1, ...vote('n3') }, 2],
-      [{ type: 'B', from: 'n2', ...vote('n2') }],
-    ],
-    [null, { instead: { type: 'A', from: 'n3', ...vote('n3') }, also: true }],
+    'invent',
+    { type: 'A', view: 3 },
+    [[{ type: 'B', from: 'n1', view: 1 }, RECEIVER]],
+    [1, 3, 4].map((view) => ({ instead: { type: 'B', from: 'n2', view }, also: true })),
   ],
 ])('%s about %j', (name, payload, seen, expected) => {
   const { world } = oathWorld({ seed: 'lies', behaviours: [] });
   const adversary = adversaryOf(world);
   for (const [message, from = SENDER] of seen) adversary.memory.saw(from, message as Payload);
+  adversary.memory.saw(SENDER, payload as Payload);
   const event = { kind: EventKind.message, from: SENDER, actor: RECEIVER, payload } as PendingEvent;
-  const lies = everyOutcome((draw) => makers[name](new LieContext(world, adversary, event, draw)));
+  const lies = everyOutcome((draw) => {
+    const forger = new Forger(world, SENDER, draw);
+    if (name !== 'echo' && name !== 'impersonate') return alterationBy(forger, event, name);
+    return forge(forger, RECEIVER, payload as Part, SEARCHED[name]);
+  });
   const texts = (all: readonly unknown[]) => new Set(all.map((lie) => JSON.stringify(lie)));
   expect(texts(lies)).toEqual(texts(expected));
+});
+
+test('a search also misdates, repeats and mixes the evidence of a message', () => {
+  const { world } = oathWorld({ seed: 'lies', behaviours: [] });
+  const proof = (type: string, signer: string, view = 2) => ({ type, view, ...vote(signer) });
+  const truth = { type: 'A', view: 5, proofs: [proof('P', 'n1'), proof('P', 'n3')] };
+  adversaryOf(world).memory.saw(3, proof('C', 'n4', 1));
+  const rng = new Rng(1);
+  const forger = new Forger(world, SENDER, (bound) => rng.below(bound));
+  const lies = range(1, 400).map((i) => (i % 2 ? anyEdit : EDITS.claim)(forger, truth, RECEIVER));
+  const texts = (lies as (typeof truth)[]).map(({ proofs }) =>
+    proofs.map(({ type, view, by }) => `${type}${view} ${by.signer}`).join(),
+  );
+  expect(texts).toEqual(expect.arrayContaining(['P1 n1,P1 n3', 'P2 n1,P2 n1', 'C1 n4']));
+});
+
+test.each<[string, Plain, string[]]>([
+  ['a record', { type: 'A', view: 1, digest: 'aa' }, ['body']],
+  ['a text', 'A/1/aa', ['body']],
+  ['a list without the type', [1, 'aa', 'bb'], ['type']],
+  ['all fields', { type: 'A', view: 1, digest: 'aa', body: 'bb' }, []],
+])('a signature of %s leaves fields open to anyone', (_name, content, open) => {
+  const { world } = oathWorld({ seed: 'lies', behaviours: [] });
+  const { memory } = adversaryOf(world);
+  const truth = { type: 'A', view: 1, digest: 'aa', body: 'bb', ...vote('n3') };
+  memory.signed(truth.by, content);
+  for (const type of ['A', 'B']) memory.saw(2, { ...truth, type });
+  const lies = everyOutcome((draw) =>
+    forge(new Forger(world, SENDER, draw), RECEIVER, truth, EDITS.unsigned),
+  );
+  expect([...new Set(lies.flatMap((lie) => lie?.field ?? []))]).toEqual(open);
 });
 
 test.each([3, 12, 13, 40])(

@@ -49,12 +49,12 @@ const promises: Readonly<Record<string, readonly string[]>> = {
     '✓ passed: all ',
   ],
   'byzantine/raft-meets-liar': [
-    'n2 and n1 applied different entries at index 19',
+    'n2 and n4 applied different entries at index 19',
     'n2 lies from now on',
   ],
   'byzantine/three-nodes-and-a-traitor': [
     'n3 and n2 execute different requests',
-    'n1 → n2 PrePrepare view=0 seq=23 c1/8 (a lie, where',
+    'n1 → n2 PrePrepare view=0 seq=23 c1/2 (a lie, where',
   ],
 };
 
@@ -95,7 +95,7 @@ workload: { clients: 2 }`;
     told += (await cli(['run', '-', '--no-trace', '--seed', seed], { input })).out;
   }
   const lies = told.split('\n').filter((line) => / lies to |\(a lie/.test(line));
-  expect(lies).toHaveLength(3);
+  expect(lies).toHaveLength(4);
   for (const line of lies) expect(line).toMatch(/, where [\w.]+ (is|has) /);
   expect(told).toContain('term=5 ok match=45 (a lie, where term is 5 instead of 4)');
 });

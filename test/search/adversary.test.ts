@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { timed, type Effects } from '../../sim/engine/index.ts';
 import { subject, type Subject } from '../../sim/load/run/index.ts';
 import { searchOf } from '../../sim/pipeline/index.ts';
-import { Dice } from '../../sim/search/adversary/dice.ts';
+import { Dice } from '../../sim/search/attack/dice.ts';
 import { Conflicts } from '../../sim/search/adversary/conflicts.ts';
 import { drain } from '../../sim/search/strategies/timed.ts';
 import { Explorer } from '../../sim/search/adversary/explorer.ts';
@@ -90,12 +90,7 @@ test('a lie keeps the types of true messages', () => {
   const vote = (lock: unknown) => ({ type: 'Vote', lock });
   library.add(0, 0, vote({ round: 1 }), 1, new Dice(1));
   const locks = [{ round: 7 }, null, {}, { round: 'x' }];
-  expect(locks.map((lock) => library.isWellFormed(vote(lock)))).toEqual([
-    true,
-    false,
-    false,
-    false,
-  ]);
+  expect(locks.map((lock) => library.forms.fits(vote(lock)))).toEqual([true, false, false, false]);
 });
 
 test('the library and the store stay within their limits', () => {

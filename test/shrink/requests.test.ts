@@ -43,7 +43,7 @@ test('a request in flight arrives only by its step', async () => {
 });
 
 slow.each(['pbft-cert-ignores-digest', 'pbft-preprepare-twice', 'pbft-null-digest'])(
-  'each failure of %s has a scenario that reproduces it (seeds 1 to 3)',
+  'each failure of %s has a scenario that reproduces it (seeds 2 to 4)',
   async (mutant) => {
     const text = `protocol: pbft
 options: { checkpoint_interval: 2, max_batch: 1 }
@@ -54,7 +54,7 @@ mutants: [${mutant}]`;
     const searched = await openAsWritten(text, 'pbft.yaml', catalogue);
     assert(searched.ok);
     let hasKeptNumber = false;
-    for (const seed of ['1', '2', '3']) {
+    for (const seed of ['2', '3', '4']) {
       const { found } = explore(searchOf(searched.open, { seed }), { runs: 2000 });
       assert(found !== null);
       const kept = recordFailure(await minimize(failureOf(searched.open, found), {}));

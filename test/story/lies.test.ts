@@ -8,15 +8,15 @@ import { plainFile } from './plain-files.ts';
 import { played } from './played.ts';
 
 slow.each([
-  ['raft', 1, 'RequestVoteReply term=3 granted=true (a lie'],
+  ['raft', 3, 'AppendEntries term=3 prev=0/0 +1 commit=0 (a lie'],
   ['raft', 2, 'RequestVoteReply term=2 granted=true (a lie'],
   [
     'raft',
-    4,
-    'n5 switches to its twin, a second instance with the same identity: n5 drops entry 7',
+    6,
+    'n5 switches to its twin, a second instance with the same identity: n5 drops entries 21',
   ],
-  // This promise omits slot 119, which gets its second value 300 ms and many lies later.
-  ['multi-paxos', 2, 'accepted=116@6.n2,117@6.n2,118@6.n2 (a lie'],
+  // This promise omits slot 2, which gets its second value 270 ms later.
+  ['multi-paxos', 4, 'decided=5 accepted=none (a lie'],
   ['multi-paxos', 6, 'n5 switches to its twin'],
 ])('%s, seed %i', async (protocol, seed, lie) => {
   const text = JSON.stringify({ ...JSON.parse(plainFile(protocol, 5, true)), seed });

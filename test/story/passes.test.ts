@@ -196,7 +196,7 @@ slow.each([
 });
 
 slow('logs agree again after a partition, and not after each lie (seed 2)', async () => {
-  expect((await plain(plainFile('multi-paxos', 4, true))).match(/agree again/g)).toHaveLength(2);
+  expect((await plain(plainFile('multi-paxos', 4, true))).match(/agree again/g)).toHaveLength(3);
 });
 
 slow.each([

@@ -50,6 +50,7 @@ function checkExports(file: Source): Finding[] {
     'test/bench/verdict/project/callbacks/node.mjs',
     'test/bench/verdict/project/paxos/node.mjs',
     'test/bench/whole-class/glue',
+    'test/bench/planted-chains/project/digest-node.mjs',
     'test/classes/chains/hotstuff-node.ts',
     'test/classes/chains/tendermint-node.ts',
     'test/classes/voting/node.ts',

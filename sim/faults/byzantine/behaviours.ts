@@ -1,12 +1,19 @@
 /** The Byzantine behaviours by name, and how each alters an outgoing message. */
-import { contentHash, eventIdentity, mix, valueOf } from '../../engine/index.ts';
-import type { FaultAction, Payload, PendingEvent, Plain, World } from '../../engine/index.ts';
-import type { BehaviourName, LieFault, Alteration } from '../fault.ts';
-import { LieContext } from './context.ts';
-import { invented, inventions } from './invent.ts';
-import type { ByzantineAdversary, Substitutions, ActiveBehaviours } from './state.ts';
-import { echo, impersonate, misdate } from './plausible.ts';
-import { mixEvidence, repeatEvidence, retype } from './recombine.ts';
+import {
+  contentHash,
+  EventKind,
+  eventIdentity,
+  isEqual,
+  mix,
+  mixString,
+} from '../../engine/index.ts';
+import type { FaultAction, PendingEvent, World } from '../../engine/index.ts';
+import type { Alteration, BehaviourName, LieFault } from '../fault.ts';
+import { Rng } from '../rng.ts';
+import { anyEdit, EDITS, forge, lieOf, type Edit } from './forge.ts';
+import { Forger, formOf } from './forger.ts';
+import type { Part } from './parts.ts';
+import type { ActiveBehaviours, ByzantineAdversary } from './state.ts';
 import { leavesOf, typeOf, valueAt, withValue } from './structure.ts';
 
 export interface Behaviour {
@@ -30,7 +37,10 @@ export const behaviours: Readonly<Record<BehaviourName, Behaviour>> = {
   replay: { title: 'repeats an old message', ppm: OFTEN },
   'old-value': { title: 'puts a value from an earlier message into one field', ppm: OFTEN },
   'stale-certificate': { title: 'reuses the certificates of an earlier message', ppm: OFTEN },
-  forge: { title: 'impersonates another node without having its key', ppm: OFTEN },
+  forge: {
+    title: "impersonates another node without its key, or alters that node's unsigned fields",
+    ppm: OFTEN,
+  },
   'partial-mac': { title: 'sends signatures that half of the others cannot verify', ppm: OFTEN },
   amnesia: { title: 'restarts with an empty disk', ppm: SELDOM },
   twins: { title: 'alternates between two instances with one identity', ppm: OFTEN },
@@ -42,50 +52,42 @@ export const behaviours: Readonly<Record<BehaviourName, Behaviour>> = {
   own: { title: 'sends the forged messages that the protocol defines', ppm: OFTEN },
 };
 
-/** Behaviours that affect timing or node state, and not the content of messages. */
-const WITHOUT_CONTENT = ['silent', 'selective-silence', 'delay', 'amnesia', 'twins', 'collude'];
+/** An edit, and the percentage of its lies after which the true message is sent too. */
+type Way = readonly [edit: Edit, also?: number];
 
-/** The behaviours that change content, which an untimed search can use. */
-const withContent = (Object.keys(behaviours) as BehaviourName[]).filter(
-  (name) => !WITHOUT_CONTENT.includes(name) && name !== 'forge' && name !== 'partial-mac',
-);
+/** The behaviours that change content. Each takes its first way that gives a lie. */
+const WAYS: Readonly<Partial<Record<BehaviourName, readonly Way[]>>> = {
+  equivocate: [[EDITS.otherContent]],
+  'double-vote': [[EDITS.grant], [EDITS.otherContent, 100]],
+  corrupt: [[EDITS.corrupt]],
+  replay: [[EDITS.oldMessage, 50]],
+  'old-value': [[EDITS.oldValue]],
+  'stale-certificate': [[EDITS.oldList]],
+  forge: [[EDITS.otherSigner]],
+  'partial-mac': [[EDITS.badSignature]],
+  'lying-view-change': [[EDITS.falseViewChange]],
+  'bad-state-transfer': [[EDITS.falseState]],
+  flood: [[EDITS.farAhead, 100]],
+  invent: [[EDITS.wrongRole, 100]],
+  own: [[EDITS.definedLie]],
+};
 
-/** Proposes a random fault for a message that a Byzantine node has just sent. */
-export function propose(
-  world: World,
-  adversary: ByzantineAdversary,
-  active: ActiveBehaviours,
-  event: PendingEvent,
-): FaultAction | null {
-  const { fault } = active;
-  const stream = mix(world.draws.streams.link(event.from, event.actor), 0x6c696573);
-  const draw = (bound: number) => world.draws.draw(stream, world.now, bound);
-  const names = fault.behaviours.filter((name) => name !== 'collude');
-  if (names.length === 0) names.push('equivocate');
-  const name = names[draw(names.length)] as BehaviourName;
-  if (draw(1_000_000) >= (fault.ppm ?? behaviours[name].ppm)) return null;
-  if (name === 'amnesia') return { kind: 'amnesia', nodes: [idOf(world, event)] };
-  if (name === 'twins') return { kind: 'twin', nodes: [idOf(world, event)] };
-  const alteration = alterationOf(name, new LieContext(world, adversary, event, draw), active);
-  return alteration === null ? null : lie(world, event, name, alteration);
-}
+type Lie = readonly [how: BehaviourName, ways?: readonly Way[]];
 
-type Lie = readonly [how: BehaviourName, make: (context: LieContext) => Alteration | null];
-
-const lieOf = (name: BehaviourName): Lie => [name, (context) => invented(name, context)];
-const times = (length: number, one: Lie) => Array.from({ length }, () => one);
+const times = (length: number, one: Lie): Lie[] => Array.from({ length }, () => one);
 
 /** The lies that a search chooses from. Plausible ones are listed several times. */
 const searched: readonly Lie[] = [
-  ...withContent.map(lieOf),
-  ...times(4, lieOf('own')),
-  ...times(4, lieOf('invent')),
-  ...times(5, ['double-vote', echo]),
-  ...times(2, ['forge', impersonate]),
-  ...times(4, ['stale-certificate', misdate]),
-  ...times(3, ['stale-certificate', repeatEvidence]),
-  ...times(3, ['stale-certificate', mixEvidence]),
-  ...times(2, ['replay', retype]),
+  ...(Object.keys(WAYS) as BehaviourName[])
+    .filter((name) => name !== 'forge' && name !== 'partial-mac')
+    .map((name): Lie => [name]),
+  ...times(4, ['own']),
+  ...times(4, ['invent']),
+  ...times(5, ['double-vote', [[EDITS.otherResult], [EDITS.echo, 100]]]),
+  ...times(2, ['forge', [[EDITS.otherAuthor, 100]]]),
+  ...times(4, ['stale-certificate', [[EDITS.claim]]]),
+  ...times(6, ['corrupt', [[anyEdit]]]),
+  ...times(2, ['corrupt', [[EDITS.retyped, 100], [anyEdit]]]),
 ];
 
 /** The number of lies per message that a search can choose from. */
@@ -95,130 +97,137 @@ export const liesAbout = searched.length;
  * Lie number `variant` (below `liesAbout`) about a message in flight. It depends only on the world
  * and the number. If the lie does not apply, the message is corrupted or else withheld.
  */
-export function lieAbout(
-  world: World,
-  adversary: ByzantineAdversary,
-  event: PendingEvent,
-  variant: number,
-): LieFault {
-  let ordinal = 0;
-  const salt = mix(mix(contentHash(event.payload as object), event.cause), variant);
-  const draw = (bound: number) => valueOf(mix(salt, ordinal++), bound);
-  const context = new LieContext(world, adversary, event, draw);
-  for (const [how, make] of [searched[variant] as Lie, lieOf('corrupt')]) {
-    const alteration = make(context);
+export function lieAbout(world: World, event: PendingEvent, variant: number): LieFault {
+  const seed = mix(mix(contentHash(event.payload as object), event.cause), variant);
+  const forger = seededForger(world, event, seed);
+  for (const [how, ways] of [searched[variant] as Lie, ['corrupt'] as const]) {
+    const alteration = alterationBy(forger, event, how, ways);
     if (alteration !== null) return lie(world, event, how, alteration);
   }
   return lie(world, event, 'silent', { silence: true });
 }
 
-function alterationOf(
-  name: BehaviourName,
-  context: LieContext,
-  active: ActiveBehaviours,
+/** Null if none of these ways gives a lie about the message. */
+export function alterationBy(
+  forger: Forger,
+  { actor, payload }: PendingEvent,
+  how: BehaviourName,
+  ways = WAYS[how] ?? [],
 ): Alteration | null {
-  const isTarget = active.to.includes(context.event.actor);
-  switch (name) {
-    case 'silent':
-      return { silence: true };
-    case 'selective-silence':
-      return isTarget ? { silence: true } : null;
-    case 'delay': {
-      const byUs = context.timeToTimeout();
-      return byUs === null ? null : { byUs };
-    }
-    case 'partial-mac':
-      return isTarget ? invented(name, context) : null;
-    case 'equivocate':
-      return isTarget ? equivocation(context, active) : null;
-    default:
-      return invented(name, context);
+  for (const [edit, also = 0] of ways) {
+    const alteration = forge(forger, actor, payload as Part, edit);
+    if (alteration !== null)
+      return forger.percent(also) ? { ...alteration, also: true } : alteration;
   }
+  return null;
 }
 
-/**
- * Gives all targets of one broadcast the same forged message. Values that were substituted earlier
- * are substituted again. Otherwise a new lie adds to the substitutions.
- */
-function equivocation(context: LieContext, active: ActiveBehaviours): Alteration | null {
-  const { world, adversary, event } = context;
-  const { payload, from } = event;
-  const known = adversary.broadcast;
-  if (known?.payload === payload) return known.alteration(payload);
-  const forged = substituted(active.substitutions, payload);
-  if (forged !== payload) return { instead: forged as Plain };
-  const type = typeOf(payload);
-  const isSame =
-    known !== null &&
-    known.event === world.eventIndex &&
-    known.from === from &&
-    known.type === type;
-  if (isSame) return known.alteration(payload);
-  const alteration = inventions.equivocate(context);
-  if (alteration === null) return null;
-  const { eventIndex } = world;
-  adversary.broadcast = {
-    event: eventIndex,
-    from,
-    type,
-    payload,
-    alteration: context.repeat(alteration),
+/** Proposes a random fault for a message that has just been sent. */
+export function propose(
+  world: World,
+  adversary: ByzantineAdversary,
+  active: ActiveBehaviours,
+  event: PendingEvent,
+): FaultAction | null {
+  const { fault, nodes, to } = active;
+  const isOwn = nodes.includes(event.from);
+  if (!isOwn && !mayPassOn(world, active, event)) return null;
+  const stream = mix(world.draws.streams.link(event.from, event.actor), 0x6c696573);
+  const draw = (bound: number): number => world.draws.draw(stream, world.now, bound);
+  const names = fault.behaviours.filter((name) => name !== 'collude');
+  const name = names.length === 0 ? 'equivocate' : (names[draw(names.length)] as BehaviourName);
+  if (draw(1_000_000) >= (fault.ppm ?? behaviours[name].ppm)) return null;
+  if (!isOwn) {
+    const liar = nodes[draw(nodes.length)] as number;
+    return name === 'forge' ? passedOn(new Forger(world, liar, draw), event) : null;
+  }
+  const sender = world.nodeIds[event.from] as string;
+  if (name === 'amnesia') return { kind: 'amnesia', nodes: [sender] };
+  if (name === 'twins') return { kind: 'twin', nodes: [sender] };
+  const isForTargets = ['selective-silence', 'partial-mac', 'equivocate'].includes(name);
+  if (isForTargets && !to.includes(event.actor)) return null;
+  const alter = (): Alteration | null => {
+    if (name === 'silent' || name === 'selective-silence') return { silence: true };
+    if (name === 'delay') return untilTimeout(world, event, draw);
+    if (name === 'equivocate') return equivocation(world, adversary, active, event);
+    return alterationBy(new Forger(world, event.from, draw), event, name);
   };
-  adversary.setSubstitutions(
-    active,
-    new Map([...active.substitutions, ...wordsOf(context, alteration)]),
-  );
-  return alteration;
+  const alteration = alter();
+  return alteration === null ? null : lie(world, event, name, alteration);
+}
+
+function mayPassOn(world: World, { fault }: ActiveBehaviours, event: PendingEvent): boolean {
+  const isAmongCorrect = !world.isByzantine(event.from) && !world.isByzantine(event.actor);
+  return event.kind === EventKind.message && isAmongCorrect && fault.behaviours.includes('forge');
+}
+
+/** A correct node's message with an unsigned field changed. It arrives before the true one. */
+function passedOn(forger: Forger, { actor, payload }: PendingEvent): LieFault | null {
+  const { world, node, self } = forger;
+  const truth = formOf(world, payload);
+  const edited = EDITS.unsigned(forger, truth);
+  const isUp = world.nodes[node]?.status === 'up';
+  const instead = isUp && !isEqual(edited, truth) ? lieOf(forger, actor, edited) : null;
+  const message = `${world.nodeIds[actor]}<-${self}`;
+  return instead === null ? null : { kind: 'lie', how: 'forge', message, instead };
+}
+
+/** The message arrives one microsecond before or after the receiver's next timeout, if any. */
+function untilTimeout(
+  { nodes, clients }: World,
+  { actor, at }: PendingEvent,
+  draw: Forger['draw'],
+): Alteration | null {
+  const timers = (nodes[actor] ?? clients[actor - nodes.length])?.timers.values() ?? [];
+  const later = [...timers].filter(({ armed, deadline }) => armed && deadline > at);
+  const next = Math.min(...later.map(({ deadline }) => deadline));
+  return next === Infinity ? null : { byUs: Math.max(1, next - at + (draw(2) === 0 ? -1 : 1)) };
 }
 
 /** A string of this length or more is assumed to be a digest or value, and replaced everywhere. */
 const WORD = 4;
 
-/** The strings that a lie replaces, with their replacements. Actor names are excluded. */
-function wordsOf(
-  { leaves, world, labels }: LieContext,
-  { field, value, instead }: Alteration,
-): [string, string][] {
-  return leaves.flatMap(({ path, name, value: was }): [string, string][] => {
-    const changed = path === field ? value : undefined;
-    const said = instead === undefined ? changed : valueAt(instead, path);
-    const isWord = typeof was === 'string' && was.length >= WORD && !world.actorIndex.has(was);
-    if (labels.nodeIn(name, was) !== undefined) return [];
-    return isWord && typeof said === 'string' && said !== was ? [[was, said]] : [];
-  });
-}
-
-/** The payload with all substitutions applied, or the same object if none applies. */
-function substituted(substitutions: Substitutions, payload: Payload): Payload {
-  let forged = payload;
-  for (const { path, value } of leavesOf(payload)) {
-    const word = typeof value === 'string' ? substitutions.get(value) : undefined;
-    if (word !== undefined) forged = withValue(forged, path, word);
-  }
-  return forged;
-}
-
-function lie(
+/**
+ * All targets of one broadcast get the same draws, and so the same lie. Values that were
+ * substituted earlier are substituted again. Otherwise a new lie adds to the substitutions.
+ */
+function equivocation(
   world: World,
+  adversary: ByzantineAdversary,
+  active: ActiveBehaviours,
   event: PendingEvent,
-  how: BehaviourName,
-  alteration: Alteration,
-): LieFault {
-  const lacks = alteration.instead && missingField(world, alteration.instead as Payload);
-  const fault = { kind: 'lie', how, message: eventIdentity(world, event), ...alteration } as const;
-  return typeof lacks === 'string' ? { ...fault, lacks } : fault;
+): Alteration | null {
+  const edit: Edit = (forger, truth) => {
+    const words = leavesOf(truth).filter(({ name, value }) => {
+      const isWord = typeof value === 'string' && value.length >= WORD;
+      return isWord && !world.actorIndex.has(value) && !forger.labels.nodeIn(name, value);
+    });
+    const substitutions = new Map(active.substitutions);
+    const known = words.filter(({ value }) => substitutions.has(value as string));
+    if (known.length > 0) {
+      return known.reduce(
+        (said, { path, value }) => withValue(said, path, substitutions.get(value as string)),
+        truth,
+      );
+    }
+    const edited = EDITS.otherContent(forger, truth);
+    for (const { path, value } of words) {
+      const said = valueAt(edited, path);
+      if (typeof said === 'string' && said !== value) substitutions.set(value as string, said);
+    }
+    adversary.setSubstitutions(active, substitutions);
+    return edited;
+  };
+  const broadcast = mixString(mix(world.eventIndex, event.from), typeOf(event.payload));
+  const forger = seededForger(world, event, mix(world.draws.streams.faults, broadcast));
+  return alterationBy(forger, event, 'equivocate', [[edit]]);
 }
 
-/** A field that a lie to a class lacks, although all true messages of its type have had it. */
-function missingField({ protocol, adversary }: World, said: Payload): string | undefined {
-  if (protocol.isClass !== true) return undefined;
-  const { memory } = adversary as ByzantineAdversary;
-  const truths = memory.ofType(typeOf(said)).map(({ payload }) => payload as object);
-  return Object.keys(truths[0] ?? {}).find(
-    (name) => !(name in (said as object)) && truths.every((truth) => name in truth),
-  );
+function seededForger(world: World, { from }: PendingEvent, seed: number): Forger {
+  const rng = new Rng(seed);
+  return new Forger(world, from, (bound) => rng.below(bound));
 }
 
-function idOf({ nodeIds }: World, { from }: PendingEvent): string {
-  return nodeIds[from] as string;
+function lie(world: World, event: PendingEvent, how: BehaviourName, said: Alteration): LieFault {
+  return { kind: 'lie', how, message: eventIdentity(world, event), ...said };
 }

@@ -2,8 +2,9 @@
  * The labels by which nodes name themselves in messages: Schism's names, and those of a class, such
  * as numbers. A field holds a label if it is constant for each author and differs between authors.
  */
-import { isPart, isRequest, signatureOf, type Part } from './parts.ts';
-import { isPosition, isSignature, ownName } from './structure.ts';
+import { isRecord } from './flat.ts';
+import { signatureOf, type Part } from './parts.ts';
+import { isPosition, ownName } from './structure.ts';
 
 type Label = string | number;
 /** By node, in the order of the nodes. Undefined where the label is unknown. */
@@ -23,14 +24,19 @@ export class Labels {
   }
 
   /** Learns from a true message. What its sender only passes on may be a lie, and is left out. */
-  saw(sender: number, message: Part, outer: readonly string[] = []): void {
+  saw(sender: number, message: Part, outer: readonly string[] = [], type = message['type']): void {
     const author = this.nodes[sender];
     if (author === undefined || (signatureOf(message)?.signer ?? author) !== author) return;
     const names = Object.keys(message).filter((name) => !outer.includes(name));
-    for (const name of names) this.note(sender, name, message[name]);
+    for (const name of names) {
+      // Early in a run, each author may have sent only one type, which then looks like its label.
+      const isType =
+        name === 'type' || [message[name], `Type${String(message[name])}`].includes(type);
+      if (!isType) this.note(sender, name, message[name]);
+    }
     // Quoted evidence repeats the fields of the message, with the labels of other nodes.
     for (const inner of Object.values(message)) {
-      if (isRecord(inner)) this.saw(sender, inner, [...outer, ...names]);
+      if (isRecord(inner)) this.saw(sender, inner, [...outer, ...names], type);
     }
   }
 
@@ -102,8 +108,4 @@ function complete(field: string, column: Column): Column {
   );
   if (isAlone) return (start === 0 || start === 1) && !isPosition(field) ? numbered : [];
   return column.every((one, i) => one === undefined || one === numbered[i]) ? numbered : column;
-}
-
-function isRecord(value: unknown): value is Part {
-  return isPart(value) && !isSignature(value) && !isRequest(value);
 }

@@ -58,7 +58,7 @@ function tell(world: World, fault: LieFault): Performed {
   if (altered === null) return skipped(fault, 'it has no such field');
   const draft = altersSignature(event, fault) ? altered : signed(world, adversary, event, altered);
   // Such a lie always gets new signatures.
-  const content = adversary.liesToClass ? altered : draft;
+  const content = world.protocol.isClass ? altered : draft;
   if (isEqual(content, event.payload)) return skipped(fault, 'it says nothing else');
   adversary.mark(from);
   if (also !== true) world.schedule.remove(event);
@@ -82,7 +82,7 @@ function makeUp(world: World, from: number, to: number, fault: LieFault): Perfor
   const said = opened(
     world,
     from,
-    adversary.liesToClass ? signed(world, adversary, link, draft) : draft,
+    world.protocol.isClass ? signed(world, adversary, link, draft) : draft,
     fault,
     null,
   );
@@ -97,9 +97,9 @@ function saidInstead(
   { payload, from }: Pick<PendingEvent, 'payload' | 'from'>,
   { field = '', add, value, instead }: LieFault,
 ): Payload | null {
-  const signers = { memory: adversary.memory, owned: keysOf(world, from) };
+  const signers = { memory: adversary.memory, owned: adversary.keysOf(world, from) };
   const renewed = (lie: Payload, path = ''): Payload =>
-    adversary.liesToClass
+    world.protocol.isClass
       ? withoutGuessedTags(signers, lie)
       : resigned(world, signers, payload, lie, path);
   if (instead !== undefined) return renewed(instead as Payload);
@@ -123,17 +123,14 @@ function signed(
   altered: Payload,
 ): Payload {
   const { memory, openSignatures } = adversary;
-  const owned = keysOf(world, from);
   const signer: Signer = {
     from,
     to: actor,
     // A tag that the lie spells out itself stays as it is.
-    mayRenew: (one) =>
-      owned.includes(one.signer) &&
-      (memory.signedBy(one) !== undefined || openSignatures?.has(one) === true),
+    isMeant: (one) => memory.signedBy(one) !== undefined || openSignatures?.has(one) === true,
     onSigned: ({ signature, content }) => memory.signed(signature, content),
   };
-  return signedForReceiver(world, signer, altered as AnyMessage);
+  return signedForReceiver(world, adversary, signer, altered as AnyMessage);
 }
 
 /** The lie as it is sent. `truth` is null if it is a further message. */
@@ -153,20 +150,13 @@ function opened(
     adversary.doubtfulLie ??= { code: BORROWED_LIE, text: `${name} from another run` };
   }
   if (openSignatures === null) return draft;
-  const lie = { ...openSignatures.opened(world, draft, keysOf(world, from)) } as Payload;
+  const lie = { ...openSignatures.opened(world, draft, adversary.keysOf(world, from)) } as Payload;
   const signatures = slotsIn(lie as object).map(({ signature }) => signature);
   ledger.told(lie, {
     signatures: signatures.filter((signature) => openSignatures.has(signature)),
     spoiled: spoils === undefined || truth === null ? null : { truth, path: spoils },
   });
   return lie;
-}
-
-/** The signers whose keys the node has. */
-function keysOf(world: World, node: number): string[] {
-  return adversaryOf(world)
-    .secretsOf(node)
-    .map((one) => world.nodeIds[one] as string);
 }
 
 function say(world: World, { kind, at, actor, from }: PendingEvent, payload: Payload): void {

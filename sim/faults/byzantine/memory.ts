@@ -36,15 +36,13 @@ export class Memory {
     this.signatures.set(signatureKey(signature), payload);
   }
 
-  /** The messages of a type, in the order in which they were sent. */
-  ofType(type: string): readonly Seen[] {
-    return this.byType.get(type) ?? [];
+  /** Those of one type are in the order in which they were sent. Answers to clients count too. */
+  get messages(): readonly Seen[] {
+    return [...this.byType.values()].flat();
   }
 
-  /** The types of messages that nodes have sent one another. */
-  get types(): readonly string[] {
-    const isMessage = (seen: readonly Seen[]) => Object.hasOwn(seen[0]?.payload ?? {}, 'type');
-    return [...this.byType].flatMap(([type, seen]) => (isMessage(seen) ? [type] : []));
+  ofType(type: string): readonly Seen[] {
+    return this.byType.get(type) ?? [];
   }
 
   /** The signed content, or undefined if this signature was never made. */

@@ -1,6 +1,6 @@
 /** The parts of the messages that the adversary has seen, indexed by their shape. */
-import { isEqual, isForkable, type Signature, type World } from '../../engine/index.ts';
-import { isSignature } from './structure.ts';
+import { isEqual, isForkable, type Signature } from '../../engine/index.ts';
+import { isSignature, typeOf } from './structure.ts';
 
 export type Part = Readonly<Record<string, unknown>>;
 
@@ -49,35 +49,45 @@ function shapeOf(part: Part): string {
   return `${typeof part['type'] === 'string' ? part['type'] : ''} ${Object.keys(part).join()}`;
 }
 
+/** A whole message, and the node that has sent it. */
+interface Said {
+  readonly message: Part;
+  readonly by: string;
+}
+
 export class SeenParts {
-  readonly world: World;
-  private readonly known = new Set<object>();
+  /** Oldest first. */
+  readonly said: Said[] = [];
+  private readonly messages = new Set<Part>();
+  /** Most lies need no parts, so only this many messages have been taken apart. */
+  private read = 0;
+  private readonly known = new Set<Part>();
   private readonly byShape = new Map<string, Part[]>();
   private readonly byTag = new Map<number, Part>();
 
-  constructor(world: World) {
-    this.world = world;
+  add(message: Part, by = ''): void {
+    if (!this.messages.has(message)) this.said.push({ message, by });
+    this.messages.add(message);
   }
 
-  add(message: object): void {
-    if (this.known.has(message)) return;
-    for (const part of partsIn(message)) {
-      if (this.known.has(part)) continue;
-      this.known.add(part);
-      const tag = signatureOf(part)?.tag;
-      if (tag !== undefined && !this.byTag.has(tag)) this.byTag.set(tag, part);
-      const shape = shapeOf(part);
-      if (this.byShape.get(shape)?.push(part) === undefined) this.byShape.set(shape, [part]);
-    }
+  /** The types of the messages between nodes. */
+  get types(): unknown[] {
+    return [...new Set(this.said.flatMap(({ message }) => message['type'] ?? []))];
+  }
+
+  ofType(model: Part): Said[] {
+    return this.said.filter(({ message }) => typeOf(message) === typeOf(model));
   }
 
   /** The parts with the same type and fields, oldest first. */
   like(part: Part): readonly Part[] {
+    this.readAll();
     return this.byShape.get(shapeOf(part)) ?? [];
   }
 
   /** The parts of any type that have at least these fields. */
   having(names: readonly string[]): Part[] {
+    this.readAll();
     const groups = [...this.byShape.values()];
     const fitting = groups.filter(([first = {}]) => names.every((name) => name in first));
     return ([] as Part[]).concat(...fitting);
@@ -85,6 +95,20 @@ export class SeenParts {
 
   /** The part in which a signature first appeared, such as the vote behind a certificate. */
   originOf({ tag }: Signature): Part | undefined {
+    this.readAll();
     return this.byTag.get(tag);
+  }
+
+  private readAll(): void {
+    for (const { message } of this.said.slice(this.read)) {
+      for (const part of partsIn(message).filter((one) => !this.known.has(one))) {
+        this.known.add(part);
+        const tag = signatureOf(part)?.tag;
+        if (tag !== undefined && !this.byTag.has(tag)) this.byTag.set(tag, part);
+        const shape = shapeOf(part);
+        if (this.byShape.get(shape)?.push(part) === undefined) this.byShape.set(shape, [part]);
+      }
+    }
+    this.read = this.said.length;
   }
 }

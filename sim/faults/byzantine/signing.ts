@@ -1,7 +1,7 @@
 /** Signs a lie over whatever its receiver will verify. */
 import { isForkable, signAs } from '../../engine/index.ts';
 import type { AnyMessage, Signature, World } from '../../engine/index.ts';
-import { adversaryOf } from './adversary.ts';
+import type { ByzantineAdversary } from './state.ts';
 import { isSignature } from './structure.ts';
 import { receiverIn, Trial, type Check } from './trial.ts';
 
@@ -32,7 +32,7 @@ export function slotsIn(value: object, group: Slot['group'] = null, found: Slot[
 }
 
 /** The index of the slot that a check is about, or -1. A receiver may verify a copy. */
-export function placeOf(slots: readonly Slot[], { signature }: Check): number {
+function placeOf(slots: readonly Slot[], { signature }: Check): number {
   const place = slots.findIndex((slot) => slot.signature === signature);
   if (place >= 0 || !isSignature(signature)) return place;
   const { signer, tag } = signature;
@@ -54,15 +54,21 @@ export function mutableCopy<T>(value: T): T {
 export interface Signer {
   readonly from: number;
   readonly to: number;
-  /** Whether the sender has this signature's key, and wants it to be valid. */
-  readonly mayRenew: (signature: Signature) => boolean;
+  /** Whether a signature whose key the sender has should be valid. Default: all. */
+  readonly isMeant?: (signature: Signature) => boolean;
   readonly onSigned?: (made: Check) => void;
 }
 
 /** Renews the sender's signatures that the receiver would reject. The same object if none. */
-export function signedForReceiver<T extends object>(world: World, signer: Signer, lie: T): T {
-  const { from, to, mayRenew, onSigned } = signer;
-  const { openSignatures } = adversaryOf(world);
+export function signedForReceiver<T extends object>(
+  world: World,
+  adversary: ByzantineAdversary,
+  { from, to, isMeant = () => true, onSigned }: Signer,
+  lie: T,
+): T {
+  const { openSignatures } = adversary;
+  const keys = adversary.keysOf(world, from);
+  const mayRenew = (one: Signature): boolean => keys.includes(one.signer) && isMeant(one);
   if (openSignatures !== null) return openSignatures.signed(world, lie, mayRenew);
   const receiver = receiverIn(world, to);
   if (receiver === null || !slotsIn(lie).some(({ signature }) => mayRenew(signature))) return lie;
@@ -71,22 +77,34 @@ export function signedForReceiver<T extends object>(world: World, signer: Signer
   for (let trials = 0; trials < MOST_TRIALS; trials++) {
     // The receiver may freeze what it keeps, so it gets a copy of its own.
     const tried = mutableCopy(signed);
-    const triedSlots = slotsIn(tried);
-    const { checks } = new Trial(receiver, sender, tried as unknown as AnyMessage);
-    const failing = checks.filter(
-      (check) =>
-        placeOf(triedSlots, check) >= 0 &&
-        mayRenew(check.signature) &&
-        !world.isSigned(check.signature, check.content),
-    );
-    if (failing.length === 0) break;
-    signed = mutableCopy(signed);
-    const slots = slotsIn(signed);
-    for (const check of failing) {
-      const { signature } = slots[placeOf(triedSlots, check)] as Slot;
-      signature.tag = signAs(world, signature.signer, check.content).tag;
-      onSigned?.({ signature, content: check.content });
+    const trial = new Trial(receiver, sender, tried as unknown as AnyMessage);
+    const { copy, failing } = failingIn(world, tried, trial);
+    const own = failing.filter(({ slot }) => mayRenew(slot.signature));
+    if (own.length === 0) break;
+    signed = copy;
+    for (const { slot, content } of own) {
+      slot.signature.tag = signAs(world, slot.signature.signer, content).tag;
+      onSigned?.({ signature: slot.signature, content });
     }
   }
   return signed;
+}
+
+/** A check that has failed, and the place of its signature. */
+type Failing = Check & { readonly slot: Slot };
+
+/** The signatures that have failed in a trial of the message, in a copy that may be changed. */
+export function failingIn<T extends object>(
+  world: Pick<World, 'isSigned'>,
+  message: T,
+  { checks }: Trial,
+): { readonly copy: T; readonly slots: readonly Slot[]; readonly failing: readonly Failing[] } {
+  const tried = slotsIn(message);
+  const failed = checks.filter(
+    (check) => placeOf(tried, check) >= 0 && !world.isSigned(check.signature, check.content),
+  );
+  const copy = failed.length === 0 ? message : mutableCopy(message);
+  const slots = failed.length === 0 ? tried : slotsIn(copy);
+  const failing = failed.map((one) => ({ ...one, slot: slots[placeOf(tried, one)] as Slot }));
+  return { copy, slots, failing };
 }

@@ -3,9 +3,9 @@
  * such a node sends a message, a behaviour may schedule a separate, named fault that alters it.
  */
 import { hashPlain, mix, mixString, type AnyMessage } from '../../engine/index.ts';
-import type { Adversary, FaultAction, Payload, PendingEvent } from '../../engine/index.ts';
+import type { Adversary, FaultAction, PendingEvent } from '../../engine/index.ts';
 import type { AttackLack, Plain, Signature, Warning, World } from '../../engine/index.ts';
-import type { ByzantineFault, Alteration } from '../fault.ts';
+import type { ByzantineFault } from '../fault.ts';
 import { shuffled } from '../nodes.ts';
 import { Labels } from './labels.ts';
 import { Ledger } from './ledger.ts';
@@ -52,16 +52,7 @@ export interface ActiveBehaviours {
  */
 export type Substitutions = ReadonlyMap<string, string>;
 
-/** The lie told to the first target of a broadcast, kept for the other targets. */
-export interface Broadcast {
-  readonly event: number;
-  readonly from: number;
-  readonly type: string;
-  readonly payload: Payload;
-  readonly alteration: (payload: Payload) => Alteration | null;
-}
-
-/** Proposes a fault for a Byzantine node's message; see behaviours.ts. */
+/** Proposes a fault for a message that has just been sent; see behaviours.ts. */
 export type Proposer = (
   world: World,
   adversary: ByzantineAdversary,
@@ -74,7 +65,6 @@ export class ByzantineAdversary implements Adversary {
   /** Node indices, ascending. Like the arrays below, it is replaced and never mutated. */
   members: readonly number[] = [];
   active: readonly ActiveBehaviours[] = [];
-  broadcast: Broadcast | null = null;
   memory = new Memory();
   /** Null unless the nodes are classes. */
   openSignatures: OpenSignatures | null = null;
@@ -105,11 +95,6 @@ export class ByzantineAdversary implements Adversary {
     }
   }
 
-  /** Lies to a class look inside its headers, and sign any layout. */
-  get liesToClass(): boolean {
-    return this.openSignatures !== null;
-  }
-
   isByzantine(node: number): boolean {
     return this.members.includes(node);
   }
@@ -125,9 +110,10 @@ export class ByzantineAdversary implements Adversary {
     this.groups = [...this.groups, nodes];
   }
 
-  /** The nodes whose secrets a node holds: itself and its colluders. */
-  secretsOf(node: number): readonly number[] {
-    return [...new Set([node, ...this.groups.filter((group) => group.includes(node)).flat()])];
+  /** The signers whose keys a node has: itself and its colluders. */
+  keysOf({ nodeIds }: World, node: number): string[] {
+    const nodes = new Set([node, ...this.groups.filter((group) => group.includes(node)).flat()]);
+    return [...nodes].map((one) => nodeIds[one] as string);
   }
 
   labelsIn({ nodeIds }: World): Labels {
@@ -141,15 +127,11 @@ export class ByzantineAdversary implements Adversary {
   sent(world: World, event: PendingEvent): void {
     this.memory.saw(event.from, event.payload);
     this.openSignatures?.saw(event.payload);
-    if (world.protocol.isClass) {
-      // Early in a run, each author may have sent only one type, which then looks like its label.
-      this.labelsIn(world).saw(event.from, event.payload as Part, ['type']);
-    }
+    if (world.protocol.isClass) this.labelsIn(world).saw(event.from, event.payload as Part);
     // In untimed order, only the search or a schedule injects lies.
     if (this.active.length === 0 || world.draws.strategy.order !== 'timed') return;
     if (!isAlterable(event)) return;
     for (const active of this.active) {
-      if (!active.nodes.includes(event.from)) continue;
       const fault = this.propose(world, this, active, event);
       if (fault === null) continue;
       world.scheduleFault(world.now, fault);
@@ -189,7 +171,6 @@ export class ByzantineAdversary implements Adversary {
     const copy = new ByzantineAdversary(this.config, this.propose);
     copy.members = this.members;
     copy.active = this.active;
-    copy.broadcast = this.broadcast;
     copy.memory = this.memory.fork();
     copy.openSignatures = this.openSignatures?.fork() ?? null;
     copy.ledger = this.ledger.fork();

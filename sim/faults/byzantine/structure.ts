@@ -2,7 +2,7 @@
  * Reads and replaces the fields of a message by path (`entries.0.term`). Lies are derived from the
  * messages of the correct code, so the adversary needs no knowledge of the protocol.
  */
-import { EventKind, isForkable, type Payload, type PendingEvent } from '../../engine/index.ts';
+import { EventKind, isForkable, type PendingEvent, type Signature } from '../../engine/index.ts';
 
 export type Scalar = string | number | boolean | null;
 
@@ -32,9 +32,29 @@ export function isPosition(name: string): boolean {
   return POSITIONS.test(ownName(name));
 }
 
+/** Whether the field gives the position of its record. */
+export function isPlace(name: string, value: unknown): value is number {
+  return typeof value === 'number' && isPosition(name);
+}
+
+/** The names that a field may have if it tells the kind of its record. */
+export const NAMES_A_TYPE = /(?:type|kind|phase|step|method|action|op|tag|code)$/i;
+
 /** A header may repeat the type of its message, under a name of its own. */
 export function isTypeField(name: string): boolean {
   return name === 'type' || (name.includes(LIFTED) && /(?:type|kind)$/i.test(name));
+}
+
+/**
+ * What tells a flat record from one with other fields: the names of its headers, and each field
+ * that may name a type.
+ */
+export function kindOf(record: Readonly<Record<string, unknown>>): string {
+  const names = Object.keys(record);
+  const headers = new Set(names.map((name) => name.slice(0, name.lastIndexOf(LIFTED) + 1)));
+  headers.delete('');
+  const types = names.filter((name) => NAMES_A_TYPE.test(name) && typeof record[name] !== 'object');
+  return JSON.stringify([...headers, ...types.map((name) => record[name])]);
 }
 
 /** Whether a payload may be altered: messages between nodes, and answers to clients. */
@@ -43,27 +63,23 @@ export function isAlterable({ kind }: PendingEvent): boolean {
 }
 
 /** The type of a message, or of the response in an answer. */
-export function typeOf(payload: Payload): string {
+export function typeOf(payload: object | null): string {
   const { type, response } = payload as { type?: string; response?: { type: string } };
   return type ?? response?.type ?? '';
 }
 
 /** The scalar fields of a payload, in order, without signatures. */
-export function leavesOf(payload: Payload): Field<Scalar>[] {
-  const found: Field<Scalar>[] = [];
-  visit(payload, '', '', (path, name, value) => {
-    if (isScalar(value) && !isEnvelope(payload, path)) found.push({ path, name, value });
-  });
-  return found;
+export function leavesOf(payload: object | null): Field<Scalar>[] {
+  return fieldsWhere(payload, isScalar).filter(({ path }) => !isEnvelope(payload, path));
 }
 
 /** The lists in a payload that are not empty. */
-export function listsOf(payload: Payload): Field<readonly unknown[]>[] {
-  const found: Field<readonly unknown[]>[] = [];
-  visit(payload, '', '', (path, name, value) => {
-    if (Array.isArray(value) && value.length > 0) found.push({ path, name, value });
-  });
-  return found;
+export function listsOf(payload: object | null): Field<readonly unknown[]>[] {
+  return fieldsWhere(payload, Array.isArray).filter(({ value }) => value.length > 0);
+}
+
+export function signaturesOf(payload: object): Field<Signature>[] {
+  return fieldsWhere(payload, isSignature);
 }
 
 /** Undefined when there is no such field. */
@@ -85,25 +101,6 @@ export function withValue<T>(root: T, path: string, value: unknown): T {
   return { ...root, [key]: next };
 }
 
-/**
- * The first message with the content of the second. It keeps its positions, sender and signatures.
- * For example, a proposal for slot 5 gets the value that was proposed for slot 4.
- */
-export function withContentOf<T extends object>(
-  message: T,
-  other: object,
-  isSelf: (name: string, value: unknown) => boolean,
-): T {
-  const mixed: Record<string, unknown> = {};
-  for (const [name, value] of Object.entries(message)) {
-    const isPlace = typeof value === 'number' && isPosition(name);
-    const stays = isTypeField(name) || isSelf(name, value) || isPlace || isSeal(value);
-    const theirs = (other as Record<string, unknown>)[name];
-    mixed[name] = stays || theirs === undefined ? value : theirs;
-  }
-  return mixed as T;
-}
-
 /** `{ signer, tag }`: what effects.sign gives. */
 export function isSignature(value: unknown): value is { signer: string; tag: number } {
   if (typeof value !== 'object' || value === null) return false;
@@ -119,25 +116,28 @@ export function isSeal(value: unknown): boolean {
   return parts.length > 0 && parts.every(isSeal);
 }
 
-type Visitor = (path: string, name: string, value: unknown) => void;
-
-function visit(value: unknown, path: string, name: string, visitor: Visitor): void {
+function fieldsWhere<T>(
+  payload: object | null,
+  isMeant: (value: unknown) => value is T,
+): Field<T>[] {
+  const found: Field<T>[] = [];
   let left = MOST_FIELDS;
   const enter = (inside: object, at: string, called: string) => {
     for (const [key, item] of Object.entries(inside)) {
       if (left-- <= 0) return;
       const itemName = Array.isArray(inside) ? called : key;
       const itemPath = at === '' ? key : `${at}.${key}`;
-      visitor(itemPath, itemName, item);
+      if (isMeant(item)) found.push({ path: itemPath, name: itemName, value: item });
       const isPlain = typeof item === 'object' && item !== null && !isForkable(item as object);
       if (isPlain && !isSignature(item)) enter(item as object, itemPath, itemName);
     }
   };
-  if (typeof value === 'object' && value !== null) enter(value, path, name);
+  enter(payload ?? {}, '', '');
+  return found;
 }
 
 /** Fields that dispatch depends on: the type, and an answer's sequence number and status. */
-function isEnvelope(payload: Payload, path: string): boolean {
+function isEnvelope(payload: object | null, path: string): boolean {
   if (path === 'type') return true;
   const isAnswer = payload !== null && 'response' in payload;
   return isAnswer && !/^response\.(?:value|hint|provisional)/.test(path);

@@ -30,7 +30,8 @@ const behaviour = z.enum(behaviourNames).meta({
     'What a Byzantine node does: silent, selective-silence (to half of the others), delay (until ' +
     "the receiver's timeout), equivocate (conflicting messages to different nodes), " +
     'double-vote, corrupt (one field by one, or another value of the run), replay, old-value, ' +
-    'stale-certificate, forge (it does not verify), partial-mac, amnesia, twins (two instances, ' +
+    'stale-certificate, forge (a false name, or the unsigned fields of another node), ' +
+    'partial-mac, amnesia, twins (two instances, ' +
     'one identity), collude (shared keys and values), lying-view-change, bad-state-transfer, ' +
     'flood (numbers far ahead), invent (messages that only another role may send), own ' +
     '(forged messages that the protocol defines).',

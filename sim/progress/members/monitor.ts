@@ -5,6 +5,7 @@ import type { Fact, FaultAction, Finding, Invariant, RunFact, World } from '../.
 import {
   decidersOf,
   excuseIn,
+  isLying,
   isProbe,
   observe,
   resolveNodes,
@@ -57,7 +58,8 @@ export const clusterDecides: Invariant = {
 export const decidesAfterLies: Invariant = {
   ...clusterDecides,
   id: PROGRESS_AFTER_LIES,
-  title: 'after the Byzantine nodes fall silent, f + 1 correct members decide a new command',
+  holdsDespiteLies: true,
+  title: 'while the Byzantine nodes lie, and after that, f + 1 correct members decide a command',
   create: () => new MemberProgress(PROGRESS_AFTER_LIES),
 };
 
@@ -158,9 +160,10 @@ class MemberProgress implements Paced {
   private neededUs(world: World): number {
     // PBFT is past its f faulty primaries after f + 1 views.
     const views = this.allowsWaiting ? Math.floor((world.nodes.length - 1) / 3) + 1 : TIMEOUTS;
-    const waiting = runningIn(world).filter(
-      (node) => viewOf(world, node) <= this.firstView + views,
-    );
+    // Each view takes an event, so only a lie can have led to a later one, and to its long timers.
+    const reachable = this.id === PROGRESS_AFTER_LIES ? this.since.event : Infinity;
+    const lastView = Math.min(this.firstView, reachable) + views;
+    const waiting = runningIn(world).filter((node) => viewOf(world, node) <= lastView);
     const ofTimers = patienceUs(world, waiting, this.since, TIMEOUTS);
     // A class may count a timeout in ticks, or compare it with the clock at each. It has then
     // backed off at most by the time that the run has lasted.
@@ -180,7 +183,8 @@ class MemberProgress implements Paced {
     const hole = sharedHole(world, stuck);
     const lack = hole === undefined ? '' : `; all running nodes lack position ${hole}`;
     const ms = (this.waitsUntil - this.since.at) / 1000;
-    const message = `${text} in ${ms} ms without faults${lack}`;
+    const faults = isLying(world) ? 'with no fault but lies' : 'without faults';
+    const message = `${text} in ${ms} ms ${faults}${lack}`;
     const facts = world.nodes.map(({ index }) => factOf(world, index));
     if ('old' in goal && mayBePbft(world, stuck) && lateUnlessEnough(world, goal).length === 0)
       facts.push(MAY_WAIT);
@@ -197,6 +201,8 @@ class MemberProgress implements Paced {
     const fault = world.lastFault === this.lastFault ? null : (world.lastFault as Fault);
     this.lastFault = world.lastFault;
     this.lastFaultAt = world.lastFaultAt;
+    const isTolerated = fault?.kind === 'lie' && this.id === PROGRESS_AFTER_LIES && isLying(world);
+    if (isTolerated && world.withheldAt !== world.now) return;
     const isCommand = fault?.kind === 'request' && isProbe(fault);
     if (!isCommand || world.withheldAt === world.now) {
       this.commands = 0;

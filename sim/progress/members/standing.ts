@@ -7,8 +7,9 @@ export function decidedBy(world: World, node: number): number {
   return observe(world, node)?.decided ?? 0;
 }
 
-export function runningIn({ nodes }: World): number[] {
-  return nodes.filter(({ status }) => status === 'up').map(({ index }) => index);
+/** The correct nodes that are up. */
+export function runningIn({ correctNodes }: World): number[] {
+  return correctNodes.filter(({ status }) => status === 'up').map(({ index }) => index);
 }
 
 /** The node that has decided most. It knows best who is a member. */

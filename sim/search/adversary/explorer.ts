@@ -3,7 +3,7 @@ import { timed, type World } from '../../engine/index.ts';
 import type { Attempts } from '../learning.ts';
 import { confirm, Origin, type Plan } from '../light/index.ts';
 import type { Played, SearchContext, Watch } from '../search-strategy.ts';
-import type { Dice } from './dice.ts';
+import type { Dice } from '../attack/dice.ts';
 import { Knowledge } from './knowledge.ts';
 import { LieFinder } from './lie-finder.ts';
 import { Position } from './position.ts';

@@ -3,7 +3,7 @@
  * correct nodes have sent in this attempt. A trial of the receiver says what each must cover.
  */
 import { signAs, type AnyMessage, type Plain } from '../../engine/index.ts';
-import { INVALID_TAG, MOST_TRIALS, mutableCopy, placeOf, slotsIn } from '../../faults/index.ts';
+import { failingIn, INVALID_TAG, MOST_TRIALS, mutableCopy, slotsIn } from '../../faults/index.ts';
 import { Trial, type Receiver, type Slot } from '../../faults/index.ts';
 import type { Position } from './position.ts';
 
@@ -34,24 +34,17 @@ export function signedLie(position: Position, draft: Draft): SignedLie | null {
   const { world } = position;
   let { message } = draft;
   for (let trials = 0; trials < MOST_TRIALS; trials++) {
-    const tried = slotsIn(message);
-    for (const { signature } of tried) {
+    for (const { signature } of slotsIn(message)) {
       if (!position.mayUse(signature)) signature.tag = INVALID_TAG;
     }
     const trial = effectiveTrial(position, draft, message);
     if (trial === null) return null;
-    const failing = trial.checks.filter(
-      (check) => placeOf(tried, check) >= 0 && !world.isSigned(check.signature, check.content),
-    );
+    const { copy, slots, failing } = failingIn(world, message, trial);
     if (failing.length === 0) return { message, trial };
-    // The receiver may have frozen what it has kept.
-    message = mutableCopy(message);
-    const slots = slotsIn(message);
-    const unmet: Slot[] = [];
-    for (const check of failing) {
-      const slot = slots[placeOf(tried, check)] as Slot;
-      if (!fill(position, slot, slots, check.content)) unmet.push(slot);
-    }
+    message = copy;
+    const unmet = failing.flatMap(({ slot, content }) =>
+      fill(position, slot, slots, content) ? [] : slot,
+    );
     if (draft.flaw === 'own-key') {
       if (!unmet.every(({ signature }) => position.isOfNode(signature))) return null;
       for (const { signature } of unmet) signature.signer = world.node(draft.from).id;

@@ -4,7 +4,7 @@ import { learningRuns } from '../learning.ts';
 import { hasLightWorld } from '../light/index.ts';
 import type { SearchStrategy } from '../search-strategy.ts';
 import { turns } from '../turns/index.ts';
-import { Dice } from './dice.ts';
+import { Dice } from '../attack/dice.ts';
 import { Explorer } from './explorer.ts';
 
 /** Most runs make a few attempts. */

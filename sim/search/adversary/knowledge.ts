@@ -1,7 +1,7 @@
 /** What the adversary learns about a protocol, and shares between its attempts. */
 import { finish, mixString, type World } from '../../engine/index.ts';
 import { Conflicts } from './conflicts.ts';
-import { Dice } from './dice.ts';
+import { Dice } from '../attack/dice.ts';
 import { Library } from './library.ts';
 
 const MOST_KINDS = 512;

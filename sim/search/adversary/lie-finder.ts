@@ -2,9 +2,9 @@
  * Finds something for a Byzantine node to say: a true message of any attempt, edited and signed.
  */
 import { mix, mixString, type AnyMessage } from '../../engine/index.ts';
-import { isSignature, mutableCopy } from '../../faults/index.ts';
-import type { Dice } from './dice.ts';
-import { edit } from './edits.ts';
+import { anyEdit, EDITS, Forger, isSignature, mutableCopy } from '../../faults/index.ts';
+import { SeenParts, type Part } from '../../faults/index.ts';
+import type { Dice } from '../attack/dice.ts';
 import { FLAWS, rename, signedLie, type Draft, type SignedLie } from './forgery.ts';
 import type { Position } from './position.ts';
 
@@ -14,7 +14,7 @@ const VARIANTS = 16;
 /** Where a draft comes from: what the receiver has just heard, other attempts, or this one. */
 const SOURCES = ['heard', 'library', 'library', 'said'] as const;
 /** Many a true message is a lie as it stands, in another attempt or from another node. */
-const EDITS = [0, 0, 1, 1, 2];
+const EDIT_COUNTS = [0, 0, 1, 1, 2];
 const EDITS_OF_SAME = [1, 1, 2];
 /** A receiver mostly heeds messages of its own epoch or the next. */
 const EPOCH_OFFSETS = [0, 0, 0, 1, 1, -1];
@@ -30,6 +30,8 @@ const PERCENT = {
   recentDonor: 40,
   /** Evidence of other attempts can seldom be signed, so most donors are of this one. */
   libraryDonor: 25,
+  /** A trial fixes the signatures afterwards, so most edits need only change the content. */
+  anyEdit: 10,
   /** Another node's message keeps its signature, in case the receiver counts it for the sender. */
   relay: 10,
   /** It is enough that the receiver notes the lie. Most such lies never matter. */
@@ -119,7 +121,7 @@ export class LieFinder {
         this.tallyOf(mixString(mix(type, position.lastKinds[to] ?? 0), source)),
       ];
       if (!tallies.every((tally) => isWorthTrying(tally, dice))) continue;
-      const lie = lieFrom(target, model, dice.oneOf(model === truth ? EDITS_OF_SAME : EDITS));
+      const lie = lieFrom(target, model, dice.oneOf(model === truth ? EDITS_OF_SAME : EDIT_COUNTS));
       for (const tally of tallies) count(tally, lie !== null);
       if (lie !== null) return lie;
     }
@@ -140,7 +142,7 @@ export class LieFinder {
       const lie = lieFrom(
         target,
         model,
-        dice.oneOf(model === best.message ? EDITS_OF_SAME : EDITS),
+        dice.oneOf(model === best.message ? EDITS_OF_SAME : EDIT_COUNTS),
       );
       const isRarer =
         lie !== null && knowledge.liesWith(lie.effect) < knowledge.liesWith(best.effect);
@@ -174,7 +176,8 @@ function lieFrom(target: Target, model: AnyMessage, edits: number): Lie | null {
   const { dice, library } = position.knowledge;
   const message = draftOf(target, model, edits);
   const signed = signedLie(position, { from, to, message, flaw: dice.oneOf(FLAWS), mayBeSilent });
-  if (signed === null || (edits > 0 && !library.isWellFormed(signed.message))) return null;
+  if (signed === null) return null;
+  if (edits > 0 && !library.forms.fits(signed.message)) return null;
   return { message: signed.message, effect: effectOf(target, signed) };
 }
 
@@ -205,24 +208,32 @@ function modelFrom({ position, from, to, epoch }: Target, source: Source): AnyMe
   return ofThisAttempt(position, PERCENT.recentDraft);
 }
 
-function draftOf({ position, from, epoch }: Target, model: AnyMessage, edits: number): AnyMessage {
+function draftOf(
+  { position, from, to, epoch }: Target,
+  model: AnyMessage,
+  edits: number,
+): AnyMessage {
   const { world } = position;
   const { dice } = position.knowledge;
-  const message = mutableCopy(model);
-  const member = message as unknown as Fields;
+  const member = mutableCopy(model) as unknown as Fields;
   for (const key in member) {
     const signature = member[key];
     if (!isSignature(signature) || !position.isOfNode(signature)) continue;
     if (dice.percent(PERCENT.relay)) continue;
     rename({ signature, member, group: null }, world.node(from).id);
   }
+  let draft: Part = member;
   for (let left = edits; left > 0; left--) {
     const donor = dice.percent(PERCENT.libraryDonor)
       ? ofAnyAttempt(position, dice.below(world.nodes.length), epoch)
       : ofThisAttempt(position, PERCENT.recentDonor);
-    edit(message, donor, dice);
+    const seen = new SeenParts();
+    if (donor !== undefined) seen.add(donor);
+    const forger = new Forger(world.origin.world, from, (bound) => dice.below(bound), seen);
+    const isGeneral = dice.percent(PERCENT.anyEdit);
+    draft = isGeneral ? mutableCopy(anyEdit(forger, draft, to)) : EDITS.splice(forger, draft);
   }
-  return message;
+  return draft as unknown as AnyMessage;
 }
 
 function ofAnyAttempt(

@@ -2,7 +2,7 @@
  * The odds of turns. Each attempt draws one value of each list, so that some attempts omit a kind
  * of move entirely and others repeat it (Groce et al., Swarm testing, ISSTA 2012).
  */
-import type { Dice } from './dice.ts';
+import type { Dice } from '../attack/dice.ts';
 
 /** Probabilities in percent, except for `waves`. */
 const STYLES = {

@@ -5,7 +5,7 @@
  */
 import type { AnyMessage } from '../../engine/index.ts';
 import type { LightWorld, Timer } from '../light/index.ts';
-import type { Dice } from './dice.ts';
+import type { Dice } from '../attack/dice.ts';
 import type { LieFinder, Lie } from './lie-finder.ts';
 import type { Position, Sent } from './position.ts';
 import { answerClients, ask } from './requests.ts';
@@ -84,7 +84,7 @@ export class Turn {
   private drawSide(least: number): readonly number[] {
     const { position, dice, style, correct } = this;
     if (dice.percent(style.everyone)) return correct;
-    const order = dice.shuffled(correct);
+    const order = dice.inAnyOrder(correct);
     if (dice.percent(style.behind)) {
       order.sort((a, b) => position.decidedBy(a) - position.decidedBy(b));
     }
@@ -95,7 +95,7 @@ export class Turn {
   private drawLastReceivers(): number[] {
     const { dice, side } = this;
     const count = dice.percent(PERCENT.loneReceiver) ? 1 : dice.below(side.length + 1);
-    return dice.shuffled(side).slice(0, count);
+    return dice.inAnyOrder(side).slice(0, count);
   }
 
   /** Makes the first wave. */
@@ -124,7 +124,7 @@ export class Turn {
 
   private deliverWave(receivers: readonly number[], isLast: boolean): void {
     const { position, dice, style, running, mostDecided } = this;
-    const wave = dice.shuffled(position.wave);
+    const wave = dice.inAnyOrder(position.wave);
     position.wave = [];
     if (dice.percent(style.lieFirst)) this.lieTo(receivers);
     const replaced = dice.percent(style.lieInstead) ? this.replaceOne(wave, receivers) : null;
@@ -155,7 +155,7 @@ export class Turn {
 
   private lieTo(receivers: readonly number[]): boolean {
     const { dice } = this;
-    return this.speak(dice.oneOf(this.world.origin.liars), dice.shuffled(receivers));
+    return this.speak(dice.oneOf(this.world.origin.liars), dice.inAnyOrder(receivers));
   }
 
   private speak(from: number, receivers: readonly number[], truth?: AnyMessage): boolean {

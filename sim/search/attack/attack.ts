@@ -7,7 +7,7 @@ import type { SearchContext } from '../search-strategy.ts';
 import { observationOf } from '../observation.ts';
 import type { Driver } from './driver.ts';
 import { Attackers } from './attackers.ts';
-import { COUNTS, MOST, PERCENT } from './odds.ts';
+import { COUNTS, PERCENT } from './odds.ts';
 import { Stage } from './stage.ts';
 import { leftOf } from '../../engine/index.ts';
 
@@ -53,7 +53,7 @@ export class Attack {
     const since = driver.world.eventIndex - driver.oneOf(COUNTS.recentEvents);
     driver.holdAll();
     driver.fresh.push(...driver.held.filter(({ cause }) => cause >= since));
-    if (attackers !== null) attackers.hasDeceived = true;
+    if (attackers !== null) attackers.hasLied = true;
   }
 
   /**
@@ -107,23 +107,7 @@ export class Attack {
         changesLeader,
         isCut ? driver.below(2 * all.length * all.length) : Infinity,
       );
-      if (attackers?.faceAClass && driver.percent(PERCENT.lateEnding)) {
-        return this.lateEnding(attackers);
-      }
     }
-  }
-
-  /** The held messages reach all nodes after all, and the attackers may forge their own. */
-  private lateEnding(attackers: Attackers): void {
-    const { driver, all } = this;
-    const { world } = driver;
-    const stage = this.stageOf(all);
-    const lastEvent = world.eventIndex + MOST.lateEvents;
-    stage.isOver = () => world.eventIndex > lastEvent;
-    attackers.turnToAll();
-    const held = driver.held.splice(0).filter((one) => driver.mayPerform(one));
-    driver.fresh.push(...(driver.percent(PERCENT.newestFirst) ? held.toReversed() : held));
-    stage.deliver();
   }
 
   /**
@@ -175,10 +159,10 @@ export class Attack {
     const { driver, attackers } = this;
     const { world } = driver;
     const correct = world.correctNodes.map(({ index }) => index);
-    const before = correct.map((node) => this.decidedBy(node));
+    const before = correct.map((node) => driver.decidedBy(node));
     const most = Math.max(...before);
     const lastEvent = world.eventIndex + events;
-    const hasDecided = (): boolean => correct.some((node) => this.decidedBy(node) > most);
+    const hasDecided = (): boolean => correct.some((node) => driver.decidedBy(node) > most);
     stage.isOver = () => world.eventIndex > lastEvent || hasDecided();
     if (driver.percent(PERCENT.lateMessages)) stage.release();
     if (changesLeader && attackers !== null && driver.percent(PERCENT.attackerLeadsNext))
@@ -191,8 +175,8 @@ export class Attack {
       if (!stage.isOver() && driver.percent(PERCENT.timer)) stage.fire(driver.oneOf(stage.side));
     }
     if (hasDecided()) attackers?.contest();
-    const isStill = correct.every((node, i) => this.decidedBy(node) === before[i]);
-    this.hasStalled = isStill && attackers?.hasDeceived === true;
+    const isStill = correct.every((node, i) => driver.decidedBy(node) === before[i]);
+    this.hasStalled = isStill && attackers?.hasLied === true;
     driver.holdAll();
   }
 
@@ -213,7 +197,7 @@ export class Attack {
     const isAimed = driver.percent(PERCENT.laggingQuorum);
     const rank = (node: number): number => {
       if (driver.world.isByzantine(node) || node === leader) return -1;
-      return isAimed ? this.decidedBy(node) : 0;
+      return isAimed ? driver.decidedBy(node) : 0;
     };
     return shuffled(all.length, (bound) => driver.below(bound))
       .filter((node) => node !== rival)
@@ -238,9 +222,5 @@ export class Attack {
 
   private stageOf(side: readonly number[]): Stage {
     return new Stage(this.driver, this.attackers, this.context.scope, side);
-  }
-
-  private decidedBy(node: number): number {
-    return observationOf(this.driver.world, node)?.decided ?? 0;
   }
 }

@@ -3,37 +3,24 @@
  * whatever each correct node votes for, so that a deceived node gets its quorum. For a class, see
  * `untried.ts`.
  */
-import {
-  acrossBorder,
-  eventIdentity,
-  EventKind,
-  type AnyMessage,
-  type PendingEvent,
-  type Plain,
-  type Signature,
-} from '../../engine/index.ts';
-import { adversaryOf, agreeing, agrees, asOwn, forgeryAgainst } from '../../faults/index.ts';
-import { forgeryOf, hasEvidence, mentions, movedTo, partsIn, wordOf } from '../../faults/index.ts';
-import { SeenParts, signatureOf, signedAs, withSignature } from '../../faults/index.ts';
-import { flattened, receiverIn, Trial } from '../../faults/index.ts';
-import type { BehaviourName, Forger, Part } from '../../faults/index.ts';
-import { observationOf } from '../observation.ts';
+import { acrossBorder, EventKind, type AnyMessage, type PendingEvent } from '../../engine/index.ts';
+import type { Plain, Signature } from '../../engine/index.ts';
+import { agreeing, agrees, anyEdit, asOwn, EDITS, forgeryAgainst } from '../../faults/index.ts';
+import { formOf, hasEvidence, mentions, movedTo, partsIn, wordOf } from '../../faults/index.ts';
+import { receiverIn, rememberedIn, SeenParts, signatureOf } from '../../faults/index.ts';
+import { Trial, type BehaviourName, type Part } from '../../faults/index.ts';
 import type { Driver } from './driver.ts';
+import { ByzantineNodes } from './byzantine-nodes.ts';
 import { LIE_PERCENT, LIE_SHARES } from './odds.ts';
 import type { Opponents } from './stage.ts';
-import { sendLie, type Lie } from './tell.ts';
 import { UntriedLies } from './untried.ts';
 
 /** How many forgeries of a message are tried. Evidence can be forged in many more ways. */
 const TRIES = { withEvidence: 12, without: 4 };
 
-function triesFor(message: Part): number {
-  return hasEvidence(message) ? TRIES.withEvidence : TRIES.without;
-}
-
 /** Makes forgeries as they are needed. `forge` gets the number of tries that are left. */
 function* forgeriesOf(truth: Part, forge: (left: number) => Part): Generator<Part> {
-  for (let left = triesFor(truth); left > 0; left--) {
+  for (let left = TRIES[hasEvidence(truth) ? 'withEvidence' : 'without']; left > 0; left--) {
     const forged = forge(left);
     if (forged !== truth) yield forged;
   }
@@ -52,12 +39,7 @@ interface Sent {
   readonly message: Part;
 }
 
-export class Attackers implements Opponents {
-  readonly nodes: readonly number[];
-  /** Until a node is deceived, the attackers' true messages back it well enough. */
-  hasDeceived = false;
-  private readonly driver: Driver;
-  private readonly seen: SeenParts;
+export class Attackers extends ByzantineNodes implements Opponents {
   /** Null unless the nodes are classes. */
   private readonly untried: UntriedLies | null;
   /** The latest message of each type. */
@@ -70,33 +52,26 @@ export class Attackers implements Opponents {
   private truths: Part[] = [];
   /** What a correct node has decided alone, as the message that made it decide puts it. */
   private contested: Part | undefined;
-  private isTelling = false;
-  /** Messages under false names are no material for further lies. */
-  private isImpersonating = false;
   private aim: 'hide' | 'replace' | 'none' = 'none';
   /** In this run they also repeat themselves, under every name. */
   private readonly impersonates: boolean;
   private urged: readonly number[] = [];
-  private audience: readonly number[] = [];
   /** The probabilities of a lie, in percent, by what a message holds. */
   private shares = { evidence: 0, values: 0, plain: 0, forestalled: 0 };
 
   constructor(driver: Driver) {
+    super(driver, new SeenParts());
     const { world } = driver;
-    this.driver = driver;
-    this.nodes = [...world.nodes.keys()].filter((node) => world.isByzantine(node));
-    this.seen = new SeenParts(world);
     this.untried = world.protocol.isCostlyToCopy ? new UntriedLies() : null;
     this.impersonates = driver.percent(LIE_PERCENT.impersonation);
-    const { memory } = adversaryOf(world);
-    for (const { from, payload } of memory.types.flatMap((type) => memory.ofType(type))) {
-      this.saw(from, this.formOf(payload));
-    }
+    for (const { by, message } of rememberedIn(world).said)
+      this.saw(world.nodeIds.indexOf(by), message);
     driver.onMessage = ({ from, actor, payload }) => {
-      const isTruth = this.nodes.includes(from) && !this.isTelling;
-      const message = this.formOf(payload);
+      const isTruth = this.nodes.includes(from) && driver.lie === null;
+      const message = formOf(driver.world, payload);
       if (isTruth && this.truths.at(-1) !== message) this.truths.push(message);
-      if (!this.isImpersonating) this.saw(from, message, actor);
+      // Messages under false names are no material for further lies.
+      if (driver.lie?.['how'] !== 'forge') this.saw(from, message, actor);
     };
   }
 
@@ -104,10 +79,9 @@ export class Attackers implements Opponents {
     return this.untried !== null;
   }
 
-  /** From now on they lie to these nodes, and to no others. */
-  turnTo(audience: readonly number[]): void {
+  override turnTo(side: readonly number[]): void {
     const { driver } = this;
-    this.audience = audience.filter((node) => !this.nodes.includes(node));
+    super.turnTo(side);
     this.unbacked = [];
     this.truths = [];
     this.aim = driver.oneOf(['hide', 'hide', 'replace', 'replace', 'none'] as const);
@@ -119,27 +93,18 @@ export class Attackers implements Opponents {
     };
   }
 
-  /** From now on they lie to all nodes, and perhaps in every message. */
-  turnToAll(): void {
-    const { driver } = this;
-    this.turnTo([...driver.world.nodes.keys()]);
-    if (!driver.percent(LIE_PERCENT.everyLateMessage)) return;
-    this.aim = 'none';
-    this.shares = { ...this.shares, evidence: 100, values: 100, plain: 100 };
-  }
-
   /** Aims later lies at the value of the message that has just arrived. */
   contest(): void {
     const forger = this.forgerOf();
-    const parts = partsIn(this.formOf(this.driver.lastMessage ?? {}));
+    const parts = partsIn(formOf(this.driver.world, this.driver.lastMessage ?? {}));
     this.contested = parts.find((part) => wordOf(forger, part) !== undefined);
-    this.hasDeceived = true;
+    this.hasLied = true;
   }
 
   switchTwins(): void {
     const { driver, nodes } = this;
     driver.inject({ kind: 'twin', nodes: nodes.map((node) => this.nameOf(node)) });
-    this.hasDeceived = true;
+    this.hasLied = true;
   }
 
   /** They back every vote of these nodes, and repeat each message, in case it counts twice. */
@@ -155,12 +120,13 @@ export class Attackers implements Opponents {
   lieIn(copies: readonly PendingEvent[]): void {
     const { driver, contested, aim } = this;
     for (const { from, actor, payload } of copies) {
-      if (this.urged.includes(actor)) this.offer(from, actor, this.formOf(payload), 'replay');
+      if (this.urged.includes(actor))
+        this.offer(from, actor, formOf(driver.world, payload), 'replay');
     }
     const heard = copies.filter(({ actor }) => this.audience.includes(actor));
     if (heard.length === 0) return;
     const { from, actor, payload } = driver.oneOf(heard);
-    const truth = this.formOf(payload);
+    const truth = formOf(driver.world, payload);
     if (sortOf(truth) === 'plain') this.impersonate(from, actor, truth);
     const isAimed = contested !== undefined && aim !== 'none';
     if (!isAimed && !driver.percent(this.shares[sortOf(truth)])) return;
@@ -176,42 +142,30 @@ export class Attackers implements Opponents {
       for (const forged of forgeries) {
         if (!driver.mayPerform(event)) break;
         const also = (keepsTruth || forged !== forgeries.at(-1)) && { also: true as const };
-        const lie = { how, message: eventIdentity(driver.world, event), ...also } as const;
-        this.tell(lie, from, event.actor, forged);
+        this.tellAbout(event, { how, ...also }, forged);
         this.impersonate(from, event.actor, forged);
       }
     }
   }
 
   /** Sends a forgery of any message, even one of another role. */
-  volunteer(): void {
-    const { driver, audience, models } = this;
-    if (audience.length === 0 || models.size === 0) return;
+  volunteer(truth = this.driver.anyOf([...this.models.values()]), audience = this.audience): void {
+    const { driver } = this;
+    if (audience.length === 0 || truth === undefined) return;
     const attacker = driver.oneOf(this.nodes);
-    const model = asOwn(this.forgerOf(attacker), driver.oneOf([...models.values()]));
+    const model = asOwn(this.forgerOf(attacker), truth);
     for (const forged of this.accepted(attacker, driver.oneOf(audience), model)) {
       for (const to of audience) this.offer(attacker, to, forged, 'invent');
     }
   }
 
-  /** May send a rival version of a correct leader's message first, as if an attacker led. */
+  /** A class may get rival versions of a correct leader's message first, as if an attacker led. */
   forestall({ kind, from, actor, payload }: PendingEvent): void {
     const { driver, shares } = this;
-    if (shares.forestalled === 0 || kind !== EventKind.message) return;
-    const truth = this.formOf(payload);
+    if (kind !== EventKind.message || !this.audience.includes(actor) || !this.leads(from)) return;
+    const truth = formOf(driver.world, payload);
     const isOwnRole = this.truths.some((one) => one['type'] === truth['type']);
-    if (isOwnRole || !this.leads(from) || !this.audience.includes(actor)) return;
-    if (!driver.percent(shares.forestalled)) return;
-    const attacker = driver.oneOf(this.nodes);
-    const forger = this.forgerOf(attacker);
-    const model = asOwn(forger, truth);
-    const word = hasEvidence(model) ? undefined : wordOf(forger, model);
-    const forgeries = forgeriesOf(model, () =>
-      word === undefined ? forgeryOf(forger, model) : forgeryAgainst(forger, model, word, false),
-    );
-    for (const forged of this.choose(model, forgeries, () => true)) {
-      this.offer(attacker, actor, forged, 'invent');
-    }
+    if (!isOwnRole && driver.percent(shares.forestalled)) this.volunteer(truth, [actor]);
   }
 
   /** Answers each new vote with all kinds of messages that agree with it and need no evidence. */
@@ -241,7 +195,8 @@ export class Attackers implements Opponents {
     const { world } = this.driver;
     const before = world.eventIndex;
     const isUrged = receivers.every((node) => this.urged.includes(node));
-    for (const attacker of this.hasDeceived ? this.nodes : []) {
+    // Until a node is deceived, the attackers' true messages back it well enough.
+    for (const attacker of this.hasLied ? this.nodes : []) {
       const forger = this.forgerOf(attacker);
       if (!isUrged && this.truths.some((truth) => agrees(forger, truth, vote))) continue;
       for (const model of Array.from(this.models.values())) {
@@ -257,14 +212,17 @@ export class Attackers implements Opponents {
     const last = this.unbacked.at(-1);
     if (last?.message === message) last.to = -1;
     if (this.models.get(message['type']) === message) return;
-    this.seen.add(message);
+    this.seen.add(message, this.nameOf(from));
     this.models.set(message['type'], message);
     if (!this.nodes.includes(from)) this.unbacked.push({ from, to, message });
   }
 
   /** Any forgery that has an effect on the receiver. */
   private accepted(attacker: number, to: number, truth: Part): Part[] {
-    const forgeries = forgeriesOf(truth, () => forgeryOf(this.forgerOf(attacker), truth));
+    const forgeries = forgeriesOf(truth, () => {
+      const edit = this.driver.percent(LIE_PERCENT.anyEdit) ? anyEdit : EDITS.claim;
+      return edit(this.forgerOf(attacker), truth, to);
+    });
     return this.choose(truth, forgeries, (one) => this.answersTo(attacker, to, one) !== null);
   }
 
@@ -313,18 +271,8 @@ export class Attackers implements Opponents {
     return trial.hasThrown || trial.sent.length > 0 || trial.isNoted ? trial.sent : null;
   }
 
-  /** A message as the attackers read it. `sendLie` gives it its own layout back. */
-  private formOf(payload: unknown): Part {
-    const { liesToClass } = adversaryOf(this.driver.world);
-    return liesToClass ? flattened(payload as Part) : (payload as Part);
-  }
-
-  private leads(node: number): boolean {
-    return observationOf(this.driver.world, node)?.leads === true;
-  }
-
   /** Sends a message that replaces none, unless the receiver would ignore it. */
-  private offer(attacker: number, to: number, message: Part, how: BehaviourName): void {
+  protected override offer(attacker: number, to: number, message: Part, how: BehaviourName): void {
     if (this.driver.isOver) return;
     const link = `${this.nameOf(to)}<-${this.nameOf(attacker)}`;
     const isOfUse =
@@ -332,7 +280,7 @@ export class Attackers implements Opponents {
         ? this.answersTo(attacker, to, message) !== null
         : !this.nodes.includes(to) && this.untried.admits(link, message);
     if (!isOfUse) return;
-    this.tell({ how, message: link }, attacker, to, message);
+    super.offer(attacker, to, message, how);
     if (this.urged.includes(to) && how === 'double-vote')
       this.offer(attacker, to, message, 'replay');
     if (how !== 'forge') this.impersonate(attacker, to, message);
@@ -341,47 +289,8 @@ export class Attackers implements Opponents {
   private impersonate(attacker: number, to: number, message: Part): void {
     const { driver } = this;
     for (const signer of this.impersonates ? driver.world.nodeIds : []) {
-      const alias = signedAs(this.forgerOf(attacker), message, this.nameOf(attacker), signer);
-      const hasOwnKey = signatureOf(alias) === undefined || driver.percent(LIE_PERCENT.ownKey);
-      this.offer(
-        attacker,
-        to,
-        hasOwnKey ? alias : withSignature(alias, this.borrowed(signer, message)),
-        'forge',
-      );
+      const alias = driver.oneOf(this.aliasesOf(attacker, message, signer));
+      this.offer(attacker, to, alias, 'forge');
     }
-  }
-
-  /** The signature under a message of any type that says the same, or else an invalid one. */
-  private borrowed(signer: string, message: Part): Signature {
-    const isAlike = (part: Part): boolean =>
-      signatureOf(part)?.signer === signer && agrees(this.forgerOf(), part, message);
-    return signatureOf(this.seen.having(Object.keys(message)).find(isAlike)) ?? { signer, tag: 0 };
-  }
-
-  /** Signs the message, tells it and delivers it. */
-  private tell(lie: Lie, from: number, to: number, message: Part): void {
-    const { driver } = this;
-    const { length } = driver.fresh;
-    this.hasDeceived = true;
-    this.isTelling = true;
-    this.isImpersonating = lie.how === 'forge';
-    sendLie(driver, lie, from, to, message);
-    this.isTelling = false;
-    this.isImpersonating = false;
-    driver.perform(driver.fresh.splice(length, 1)[0]);
-  }
-
-  private forgerOf(attacker = this.nodes[0] as number): Forger {
-    return {
-      seen: this.seen,
-      labels: adversaryOf(this.driver.world).labelsIn(this.driver.world),
-      self: this.nameOf(attacker),
-      draw: (bound) => this.driver.below(bound),
-    };
-  }
-
-  private nameOf(node: number): string {
-    return this.driver.world.nodeIds[node] as string;
   }
 }

@@ -5,7 +5,6 @@
 import { contentHash, eventIdentity, EventKind, type PendingEvent } from '../../engine/index.ts';
 import { adversaryOf, flattened, hasEvidence, positionsOf } from '../../faults/index.ts';
 import { takenOver, wordOf, type Part } from '../../faults/index.ts';
-import { observationOf } from '../observation.ts';
 import { BORROWED_LIES } from './odds.ts';
 import { Rivals } from './rivals.ts';
 import { ScriptedLies } from './scripted-lies.ts';
@@ -29,7 +28,7 @@ export class BorrowedLies extends ScriptedLies {
   protected volunteer(): void {
     const { driver, library } = this;
     if (library.catchUps.length === 0 || !driver.percent(BORROWED_LIES.unasked)) return;
-    const attacker = driver.oneOf(this.attackers());
+    const attacker = driver.oneOf(this.nodes);
     const latest = adversaryOf(driver.world).memory.ofType(String(library.phases[0])).at(-1);
     const place = flattened((latest?.payload ?? {}) as Part);
     const lies = this.rivalsBy(attacker).ofType(driver.oneOf(library.catchUps), place);
@@ -88,7 +87,7 @@ export class BorrowedLies extends ScriptedLies {
   /** A message without a value or evidence, such as a status, has no rivals. */
   private isWorthLies(truth: Part): boolean {
     if (this.library.proofs.includes(truth['type'])) return true;
-    const forger = this.forgerOf(this.attackers()[0] as number);
+    const forger = this.forgerOf();
     return positionsOf(truth).length > 0 && wordOf(forger, truth) !== undefined;
   }
 
@@ -128,8 +127,8 @@ export class BorrowedLies extends ScriptedLies {
   private usurp(event: PendingEvent, truth: Part): void {
     const { driver } = this;
     if (!driver.percent(BORROWED_LIES.wrongRole)) return;
-    const attacker = driver.oneOf(this.attackers());
-    const asOwn = takenOver(this.forgerOf(attacker), truth, this.senderOf(event));
+    const attacker = driver.oneOf(this.nodes);
+    const asOwn = takenOver(this.forgerOf(attacker), truth, this.nameOf(event.from));
     const lies = [...this.rivalsBy(attacker).of(asOwn), asOwn];
     const backups = this.audience.filter((node) => node !== event.from);
     // Half the time, one of them gets only the truth, and so contradicts the others.
@@ -148,10 +147,10 @@ export class BorrowedLies extends ScriptedLies {
     const counting = this.audience.filter(
       (node) => node === event.from || node === collector || this.leads(node),
     );
-    for (const attacker of this.hasMisled ? this.attackers() : []) {
+    for (const attacker of this.hasMisled ? this.nodes : []) {
       const forger = this.forgerOf(attacker);
       const content = [vote['type'], positionsOf(vote), wordOf(forger, vote)];
-      const own = takenOver(forger, vote, this.senderOf(event));
+      const own = takenOver(forger, vote, this.nameOf(event.from));
       for (const to of counting) {
         const hash = contentHash([attacker, to, content]);
         if (!this.backed.has(hash)) this.offer(attacker, to, own, 'double-vote');
@@ -163,10 +162,9 @@ export class BorrowedLies extends ScriptedLies {
   /** Lies to the node that has decided least, and to the others only if it answers. */
   protected tryOn(nodes: readonly number[], lieTo: (node: number) => void): void {
     const { driver } = this;
-    const decidedBy = (node: number): number => observationOf(driver.world, node)?.decided ?? 0;
     const [first, ...others] = driver
       .inAnyOrder(nodes)
-      .toSorted((a, b) => decidedBy(a) - decidedBy(b));
+      .toSorted((a, b) => driver.decidedBy(a) - driver.decidedBy(b));
     if (first === undefined || !this.isAnswered(() => lieTo(first))) return;
     for (const node of others) this.isAnswered(() => lieTo(node));
   }
@@ -184,7 +182,7 @@ export class BorrowedLies extends ScriptedLies {
   /** A lie after its true message has arrived is a further message. */
   protected precede(event: PendingEvent, lies: readonly Part[]): void {
     for (const said of lies) {
-      if (this.driver.mayPerform(event)) this.tellBeside(event, { how: 'equivocate' }, said);
+      if (this.driver.mayPerform(event)) this.tellAbout(event, { how: 'equivocate' }, said);
       else this.offer(event.from, event.actor, said, 'equivocate');
     }
   }
@@ -196,14 +194,5 @@ export class BorrowedLies extends ScriptedLies {
   private rivalsBy(attacker: number): Rivals {
     const { library, driver, script } = this;
     return new Rivals(library, this.forgerOf(attacker), driver, script.earlierRounds > 0);
-  }
-
-  protected attackers(): number[] {
-    const { world } = this.driver;
-    return [...world.nodes.keys()].filter((node) => world.isByzantine(node));
-  }
-
-  private leads(node: number): boolean {
-    return observationOf(this.driver.world, node)?.leads === true;
   }
 }

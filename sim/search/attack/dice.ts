@@ -1,4 +1,4 @@
-/** The draws of an attack. */
+/** The draws of a plan. */
 import { shuffled } from '../../faults/index.ts';
 import { Rng } from '../rng.ts';
 
@@ -9,6 +9,11 @@ export class Dice extends Rng {
 
   oneOf<T>(items: readonly T[]): T {
     return items[this.below(items.length)] as T;
+  }
+
+  /** Undefined if there is none. */
+  anyOf<T>(items: readonly T[]): T | undefined {
+    return items.length === 0 ? undefined : this.oneOf(items);
   }
 
   inAnyOrder<T>(items: readonly T[]): T[] {

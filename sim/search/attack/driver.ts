@@ -1,9 +1,13 @@
 /** Performs the events of an attack, and sorts the messages that they send. */
-import { leftOf, byAge, EventKind, mayHappen, overdueBefore } from '../../engine/index.ts';
-import type { FaultAction, PendingEvent, World } from '../../engine/index.ts';
-import { flattened, type Part } from '../../faults/index.ts';
+import { leftOf, byAge, EventKind, mayHappen, overdueBefore, timed } from '../../engine/index.ts';
+import type { FaultAction, PendingEvent, Strategy, World } from '../../engine/index.ts';
+import { flattened, SeenParts, type Forms, type Part } from '../../faults/index.ts';
 import { passesLastEpoch } from '../last-epoch.ts';
+import { observationOf } from '../observation.ts';
 import { Dice } from './dice.ts';
+
+/** A plan performs the events itself, so the world never asks for a choice. */
+export const planned: Strategy = { ...timed, name: 'attack', order: 'untimed' };
 
 /** Exponential backoff would soon exceed the time span that the event queue can hold. */
 const LONGEST_US = 1_200_000_000;
@@ -35,13 +39,17 @@ export class Driver extends Dice {
   onMessage: ((event: PendingEvent) => void) | null = null;
   /** What a class has sent, oldest first. A broadcast is one entry, and a lie is none. */
   readonly truths: Truth[] = [];
+  readonly seen = new SeenParts();
   /** The type of the proposals that a leader sends from a timer, if it does. */
   timedProposal: unknown = null;
+  /** The forms of the messages that a class has sent in other runs. */
+  forms: Forms | undefined;
+  /** The lie that is being told. */
+  lie: FaultAction | null = null;
   /** The nodes are classes, and some are Byzantine. */
   readonly hasLyingClass: boolean;
   private readonly briefWaits: BriefWait[] = [];
   private isWithoutPause = false;
-  private isLying = false;
   /** Writes and responses to clients, which never wait. */
   private readonly immediate: PendingEvent[] = [];
   private readonly lastEvent: number;
@@ -80,9 +88,10 @@ export class Driver extends Dice {
 
   private noteMessage(event: PendingEvent): void {
     this.onMessage?.(event);
-    if (this.isLying || this.world.protocol.isClass !== true) return;
+    if (this.lie !== null || this.world.protocol.isClass !== true) return;
     const message = flattened(event.payload as Part);
     if (message !== this.truths.at(-1)?.message) this.truths.push({ from: event.from, message });
+    this.seen.add(message, this.world.nodeIds[event.from]);
   }
 
   pending(isMeant: (event: PendingEvent) => boolean): PendingEvent[] {
@@ -97,6 +106,10 @@ export class Driver extends Dice {
     const timers = (nodes[actor] ?? clients[actor - nodes.length])?.timers.values() ?? [];
     const events = [...timers].filter(({ armed }) => armed).map((one) => schedule.timerEvent(one));
     return events.filter((one) => !passesLastEpoch(this.world, one)).sort((a, b) => a.at - b.at);
+  }
+
+  decidedBy(node: number): number {
+    return observationOf(this.world, node)?.decided ?? 0;
   }
 
   mayPerform(event: PendingEvent): boolean {
@@ -161,9 +174,9 @@ export class Driver extends Dice {
 
   inject(fault: FaultAction): void {
     if (fault.kind === 'request' && leftOf(this.world, 'requests') === 0) return;
-    this.isLying = fault.kind === 'lie';
+    this.lie = fault.kind === 'lie' ? fault : null;
     if (!this.isOver) this.perform(this.world.scheduleFault(this.world.now, fault));
-    this.isLying = false;
+    this.lie = null;
   }
 
   holdAll(): void {

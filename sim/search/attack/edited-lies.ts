@@ -1,6 +1,6 @@
 /** Attackers that send versions of their own true messages, each of which is wrong in one thing. */
 import type { PendingEvent } from '../../engine/index.ts';
-import { positionsOf, signedAs, spoiledVersions, withSignature } from '../../faults/index.ts';
+import { anyEdit, movedBy, nested, omissionsOf, spoiledVersions } from '../../faults/index.ts';
 import type { Part } from '../../faults/index.ts';
 import { EDITED_LIES } from './odds.ts';
 import { ScriptedLies } from './scripted-lies.ts';
@@ -14,19 +14,22 @@ export class EditedLies extends ScriptedLies {
   ): void {
     const { driver, library } = this;
     const first = heard[0] as PendingEvent;
-    const self = this.senderOf(first);
+    const self = this.nameOf(first.from);
     const omissions = driver
-      .inAnyOrder(library.shapes.wellFormedOmissions(truth, self))
+      .inAnyOrder(omissionsOf(self, truth))
+      .filter(({ message }) => library.forms.fits(nested(message)))
       .slice(0, EDITED_LIES.mostOmissions)
       .map(({ message }) => ({ message, marks: {} }));
     const spoiled = driver
       .inAnyOrder(spoiledVersions(self, truth))
       .slice(0, EDITED_LIES.mostSpoiled)
       .map(({ message, path }) => ({ message, marks: { spoils: path } }));
-    const lies = driver.inAnyOrder([...omissions, ...spoiled]);
+    const other = { message: anyEdit(this.forgerOf(first.from), truth, first.actor), marks: {} };
+    const others = other.message !== truth && driver.percent(EDITED_LIES.anyEdit) ? [other] : [];
+    const lies = [...driver.inAnyOrder([...omissions, ...spoiled]), ...others];
     for (const event of open) {
       for (const { message, marks } of lies) {
-        this.tellBeside(event, { how: 'corrupt', ...marks }, message);
+        this.tellAbout(event, { how: 'corrupt', ...marks }, message);
       }
     }
     this.letThemFinish();
@@ -40,9 +43,8 @@ export class EditedLies extends ScriptedLies {
   /** A vote for the next view or position, which its receiver may keep for later. */
   private early(truth: Part): Part[] {
     if (!this.isVote(truth)) return [];
-    return positionsOf(truth)
-      .filter(() => this.driver.percent(EDITED_LIES.earlyVote))
-      .map(([name, value]) => ({ ...truth, [name]: value + 1 }));
+    const votes = movedBy(truth, (now) => [now + 1]);
+    return votes.filter(() => this.driver.percent(EDITED_LIES.earlyVote));
   }
 }
 
@@ -58,13 +60,29 @@ export class RepeatedVotes extends ScriptedLies {
     // One node alone gets through the phase that is cut, so it has no true quorum in the next.
     const receivers = open.length > 0 ? open : [driver.oneOf(heard)];
     for (const { from, actor } of receivers) {
-      const forger = this.forgerOf(from);
       for (let left = 2; left > 0; left--) this.offer(from, actor, truth, 'replay');
-      for (const signer of driver.world.nodeIds.filter((id) => id !== forger.self)) {
-        const alias = signedAs(forger, truth, forger.self, signer);
-        this.offer(from, actor, alias, 'forge');
-        this.offer(from, actor, withSignature(alias, { signer, tag: 0 }), 'forge');
-      }
+      const others = driver.world.nodeIds.filter((id) => id !== this.nameOf(from));
+      const aliases = others.flatMap((signer) => this.aliasesOf(from, truth, signer));
+      for (const alias of aliases) this.offer(from, actor, alias, 'forge');
+    }
+  }
+}
+
+/**
+ * One node or all also get each message for the same far view, twice. A node may follow f + 1 such
+ * messages, although they have one signer, and then waits there.
+ */
+export class FarLies extends ScriptedLies {
+  private readonly victims = this.driver
+    .inAnyOrder(this.driver.world.correctNodes.map(({ index }) => index))
+    .slice(0, this.driver.oneOf(EDITED_LIES.farVictims));
+  private readonly far = this.driver.oneOf(EDITED_LIES.farViews);
+
+  protected lieAbout(truth: Part, [first]: readonly PendingEvent[]): void {
+    const { from } = first as PendingEvent;
+    const versions = movedBy(truth, () => [this.far]);
+    for (const to of this.victims.filter((node) => this.audience.includes(node))) {
+      for (const said of [...versions, ...versions]) this.offer(from, to, said, 'flood');
     }
   }
 }
@@ -74,10 +92,12 @@ export class MalformedLies extends ScriptedLies {
   protected lieAbout(truth: Part, heard: readonly PendingEvent[]): void {
     const { driver, library } = this;
     const event = driver.oneOf(heard);
-    const omissions = library.shapes.malformedOmissions(truth, this.senderOf(event));
+    const omissions = omissionsOf(this.nameOf(event.from), truth).filter(
+      ({ message }) => !library.forms.fits(nested(message)),
+    );
     const chosen = driver.inAnyOrder(omissions).slice(0, EDITED_LIES.mostMalformed);
     for (const { message, path } of chosen) {
-      this.tellBeside(event, { how: 'corrupt', lacks: path }, message);
+      this.tellAbout(event, { how: 'corrupt', lacks: path }, message);
     }
   }
 }

@@ -4,13 +4,12 @@
  * votes of a deceived node as borrowed lies do.
  */
 import { EventKind, type PendingEvent } from '../../engine/index.ts';
-import { claimIn, flattened, inPlaceOf, kindOf, takenOver } from '../../faults/index.ts';
-import { signatureOf, valueIn, withCertificate, withOneMismatch } from '../../faults/index.ts';
-import type { Certificate, Part } from '../../faults/index.ts';
+import { asOwn, claimIn, flattened, inPlaceOf, kindOf } from '../../faults/index.ts';
+import { valueIn, withCertificate, withOneMismatch } from '../../faults/index.ts';
+import { Proofs, type Certificate, type Part, type Proof } from '../../faults/index.ts';
 import { BorrowedLies } from './borrowed-lies.ts';
 import { FORGED_PROOFS } from './odds.ts';
 import { placeField, placeIn } from './profile.ts';
-import { Proofs, type Proof } from './proofs.ts';
 import { borrowedLies } from './rivals.ts';
 
 export class ForgedProofs extends BorrowedLies {
@@ -21,11 +20,10 @@ export class ForgedProofs extends BorrowedLies {
       library.certificates.filter(({ example }) => !library.phases.includes(example['type'])),
     );
     if (certificate === undefined || !driver.percent(FORGED_PROOFS.unasked)) return;
-    const attacker = driver.oneOf(this.attackers());
+    const attacker = driver.oneOf(this.nodes);
     const { example } = certificate;
     const latest = driver.truths.findLast(({ message }) => message['type'] === library.phases[0]);
-    const author = signatureOf(example)?.signer ?? library.authorOf(example);
-    const model = takenOver(this.forgerOf(attacker), example, author);
+    const model = asOwn(this.forgerOf(attacker), example);
     const lies = this.forgeries(
       attacker,
       inPlaceOf(model, latest?.message ?? {}),
@@ -84,8 +82,8 @@ export class ForgedProofs extends BorrowedLies {
     });
     const said = ({ claim, items }: Proof): Part =>
       withCertificate(model, certificate, claim, items);
-    const drawn = Array.from({ length: FORGED_PROOFS.claims }, () => proofs.draw(driver, fixed));
-    const stale = proofs.stale(driver, fixed);
+    const drawn = Array.from({ length: FORGED_PROOFS.claims }, () => proofs.draw(model, fixed));
+    const stale = proofs.stale(fixed);
     const mismatched = stale.flatMap(({ claim }) => withOneMismatch(model, certificate, claim));
     return { false: [...mismatched, ...drawn.flat().map(said)], stale: stale.map(said) };
   }

@@ -1,16 +1,15 @@
 /** The `attack` strategy: it tries to make two quorums decide differently. */
-import { isEventual, timed, type Strategy, type World } from '../../engine/index.ts';
-import { finishRun, type SearchStrategy } from '../search-strategy.ts';
+import { isEventual, type World } from '../../engine/index.ts';
+import { finishRun, type Played, type SearchContext } from '../search-strategy.ts';
+import type { SearchStrategy, Watch } from '../search-strategy.ts';
 import { endRun, LATEST_CHECK_US, withProgressCheck } from '../strategies/end-run.ts';
+import { checkUnderAttack } from '../strategies/byzantine-progress.ts';
 import { Attack } from './attack.ts';
-import { Driver } from './driver.ts';
+import { Driver, planned } from './driver.ts';
 import { applyLibrary, libraryOf } from './library.ts';
 import { PERCENT } from './odds.ts';
 import { mayBeScripted, scriptedRun } from './scripted-run.ts';
 import { playedInTime } from './timed-views.ts';
-
-/** The plan performs the events itself, so the world never asks for a choice. */
-const planned: Strategy = { ...timed, name: 'attack', order: 'untimed' };
 
 /** A plan mostly ends long before this many horizons. */
 const HORIZONS = 3;
@@ -23,32 +22,37 @@ export const attack: SearchStrategy = {
   begin: (context) => ({
     run(number, watch) {
       const world = context.copy(number, planned);
-      const before = world.counters.events;
       watch?.(world);
       const driver = new Driver(world, context.seedOf(number), HORIZONS * context.scope.horizon);
       const library = mayBeScripted(context, driver) ? libraryOf(context) : null;
-      if (library !== null) applyLibrary(driver, library);
-      const isScripted =
-        library !== null &&
-        driver.percent(library.isChain ? PERCENT.scriptedChain : PERCENT.scripted);
+      if (library === null) return planRun(context, number, driver, watch);
+      applyLibrary(driver, library);
+      const isChecked = driver.percent(PERCENT.underAttack);
+      const check = isChecked ? checkUnderAttack(context, number, world, library, watch) : null;
+      if (check?.violation) return check;
+      const isScripted = driver.percent(library.isChain ? PERCENT.scriptedChain : PERCENT.scripted);
       const scripted = isScripted ? scriptedRun(context, number, world, watch) : null;
-      if (scripted !== null) return scripted;
-      // A check of progress takes the place of the last calm views.
-      if (world.adversary === null && playedInTime(context, number, world, !owesProgress(world))) {
-        const end = world.now <= LATEST_CHECK_US && owesProgress(world) ? endRun : finishRun;
-        return end(context, number, world, world.counters.events - before, watch);
-      }
-      const plan = new Attack(driver, context);
-      driver.during(() => plan.play());
-      const events = world.counters.events - before;
-      if (!owesProgress(world)) return finishRun(context, number, world, events);
-      if (driver.percent(PROGRESS_CHECKS[plan.hasStalled ? 'stalled' : 'usual'])) {
-        return withProgressCheck(context, number, world, events, watch);
-      }
-      return endRun(context, number, world, events, watch);
+      const played = scripted ?? planRun(context, number, driver, watch);
+      return { ...played, events: played.events + (check?.events ?? 0) };
     },
   }),
 };
+
+function planRun(context: SearchContext, number: number, driver: Driver, watch?: Watch): Played {
+  const { world } = driver;
+  const before = world.counters.events;
+  // A check of progress takes the place of the last calm views.
+  if (world.adversary === null && playedInTime(context, number, world, !owesProgress(world))) {
+    const end = world.now <= LATEST_CHECK_US && owesProgress(world) ? endRun : finishRun;
+    return end(context, number, world, world.counters.events - before, watch);
+  }
+  const plan = new Attack(driver, context);
+  driver.during(() => plan.play());
+  const events = world.counters.events - before;
+  if (!owesProgress(world)) return finishRun(context, number, world, events);
+  const isChecked = driver.percent(PROGRESS_CHECKS[plan.hasStalled ? 'stalled' : 'usual']);
+  return (isChecked ? withProgressCheck : endRun)(context, number, world, events, watch);
+}
 
 /** The search itself counts as one pending fault. More are those of the scenario's timeline. */
 function owesProgress({ config, adversary, faultsPending }: World): boolean {

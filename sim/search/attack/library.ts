@@ -5,15 +5,16 @@ import {
   type AttackLack,
   type WithClassDetails,
 } from '../../engine/index.ts';
-import { certificatesIn, flattened, hasEvidence, kindOf, Shapes } from '../../faults/index.ts';
-import { adversaryOf, holdsSignature, type Certificate, type Part } from '../../faults/index.ts';
+import { certificatesIn, flattened, hasEvidence, kindOf } from '../../faults/index.ts';
+import { adversaryOf, Forms, holdsSignature, unsignedIn } from '../../faults/index.ts';
+import type { Certificate, Part } from '../../faults/index.ts';
 import type { SearchContext } from '../search-strategy.ts';
 import type { Driver } from './driver.ts';
 import type { KindOfCut } from './odds.ts';
 import { mayHoldOwnSignatures } from './own-signatures.ts';
 import { decideAtOnce, latestView, profileOf, trialDriver, trialStage } from './profile.ts';
 import { VALUES_PER_RUN, type Profile } from './profile.ts';
-import { EMPTY_SCRIPT, LAGGARD_SCRIPT, playScript, type Script, type View } from './script.ts';
+import { EMPTY_SCRIPT, LAGGARD_SCRIPT, lost, playScript, type Script } from './script.ts';
 import { EMPTY_PLAN, playTimedViews, type TimedPlan } from './timed-views.ts';
 
 export interface Borrowed {
@@ -32,27 +33,26 @@ export interface Library extends Profile {
   readonly messages: readonly Borrowed[];
   /** What a violation after a lie made of one of them does. */
   readonly borrowing: 'fails' | 'warns';
-  readonly shapes: Shapes;
+  readonly forms: Forms;
+  /** A phase has a field that its signature leaves out. */
+  readonly hasUnsigned: boolean;
   readonly hasOwnKeys: boolean;
   readonly quorum: number;
   /** The certificates in `messages`. */
   readonly certificates: readonly Certificate[];
-  authorOf(message: Part): string;
   /** The types of the messages that may have evidence. */
   readonly proofs: readonly unknown[];
   /** Of those, the types that only a node which is behind has received. */
   readonly catchUps: readonly unknown[];
 }
 
-const cut = (phase: number): View => ({ phase, reaches: 'none', isOneAway: false });
-
 /** Each node leads a view with a lock and one without. */
 const UNDECIDED: readonly Script[] = [
-  { ...EMPTY_SCRIPT, views: [1, 1, 1, 1, 1].map(cut) },
-  { ...EMPTY_SCRIPT, views: [0, 0, 0, 0, 0].map(cut) },
+  { ...EMPTY_SCRIPT, views: [1, 1, 1, 1, 1].map(lost) },
+  { ...EMPTY_SCRIPT, views: [0, 0, 0, 0, 0].map(lost) },
 ];
 const DECIDED: readonly Script[] = [
-  { ...EMPTY_SCRIPT, earlierRounds: 1, views: [1, 0, 0, 0].map(cut), endsUncut: true },
+  { ...EMPTY_SCRIPT, earlierRounds: 1, views: [1, 0, 0, 0].map(lost), endsUncut: true },
   LAGGARD_SCRIPT,
 ];
 
@@ -73,6 +73,7 @@ export function applyLibrary(driver: Driver, library: Library): void {
   const { world } = driver;
   const { phases, placeNames, isChain, viewsPerDecision, changesView, hasOwnKeys } = library;
   if (library.proposesFromTimer) driver.timedProposal = phases[0] ?? null;
+  driver.forms = library.forms;
   const lacks: AttackLack[] = hasOwnKeys ? ['attack-without-borrowing'] : [];
   // With one type, votes look like proposals.
   const hasPhases = phases.length > 1 && (!isChain || placeNames.length > 0);
@@ -87,7 +88,9 @@ class Collector {
   private readonly context: SearchContext;
   private readonly profile: Profile;
   private readonly messages = new Map<number, Borrowed>();
+  private readonly forms = new Forms();
   private runs = 0;
+  private hasUnsigned = false;
   private hasChangedView = false;
   private hasOwnKeys = false;
 
@@ -113,8 +116,6 @@ class Collector {
     this.hasOwnKeys ||= details.signsOnlyWithHost === false;
     const proofs = this.typesWithEvidence();
     const all = [...this.messages.values()];
-    const shapes = new Shapes();
-    for (const { message } of all) shapes.add(message);
     const signed = this.hasOwnKeys ? [] : all.filter(({ message }) => holdsSignature(message));
     const isPossible =
       details.signsOnlyWithHost === true ||
@@ -130,9 +131,9 @@ class Collector {
       borrowing: isPossible ? 'fails' : 'warns',
       hasOwnKeys: this.hasOwnKeys,
       quorum: context.quorum,
-      certificates: isChain ? certificatesIn(signed.map(({ message }) => message)) : [],
-      authorOf: (message) => signed.find((one) => one.message === message)?.author ?? '',
-      shapes,
+      certificates: certificatesIn(signed.map(({ message }) => message)),
+      forms: this.forms,
+      hasUnsigned: this.hasUnsigned,
       proofs,
       // The rough views of a chain leave nodes behind too.
       catchUps: proofs.filter((type) => !(isChain ? profile.phases : usual).includes(type)),
@@ -183,6 +184,9 @@ class Collector {
       const message = flattened(payload as Part);
       const author = world.nodeIds[from] as string;
       messages.set(hash, { author, kind: kindOf(message), hasHistory, message });
+      this.forms.add(payload as Part);
+      if (!profile.phases.includes(message['type'])) return;
+      this.hasUnsigned ||= unsignedIn(adversaryOf(world).memory, message).length > 0;
     };
     driver.during(() => plan(driver, seed, (seed + 1) * VALUES_PER_RUN));
     this.hasChangedView ||= latestView(world) > view;

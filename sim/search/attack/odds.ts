@@ -3,9 +3,11 @@
 /** Probabilities of the plan, in percent. */
 export const PERCENT = {
   /** A class with attackers gets a scripted run in place of these plans. */
-  scripted: 75,
+  scripted: 82,
   /** These plans seldom take a chain to another view. */
   scriptedChain: 95,
+  /** Before its run, a copy of a class must decide while its attackers misbehave throughout. */
+  underAttack: 12,
   /** A run has restarts. Without lies, they are the main way to make a node break its word. */
   restarts: 60,
   restartsBesideLies: 25,
@@ -46,10 +48,6 @@ export const PERCENT = {
   sharedRequest: 40,
   /** Held messages reach one node. More often than not, they would repair the error. */
   lateMessages: 10,
-  /** A class gets all held messages after a stage, which shows whom the lies have deceived. */
-  lateEnding: 30,
-  /** They arrive newest first, so that a node has the votes before the proposal. */
-  newestFirst: 50,
   /** An attacker sends a message that its role never sends. Most receivers check the role. */
   unpromptedLie: 15,
   /** Heartbeats and retransmissions let nodes catch up. */
@@ -72,16 +70,14 @@ export const COUNTS = {
 export const MOST = {
   /** Its timer may only count ticks, so a timeout fires it this many times. */
   ticks: 8,
-  /** The events of a late ending. */
-  lateEvents: 80,
 };
 
 /** Probabilities of lies, in percent. */
 export const LIE_PERCENT = {
+  /** A forgery is any edit, and not a change of what the message claims. */
+  anyEdit: 35,
   /** A run repeats its lies under every name, which multiplies their cost. */
   impersonation: 10,
-  /** A false name comes with the attacker's key, or else with a signature of the name's owner. */
-  ownKey: 50,
   /**
    * The true message is sent too, in case a receiver accepts both. That would undo an aimed lie.
    */
@@ -89,8 +85,6 @@ export const LIE_PERCENT = {
   truthBesideAimed: 10,
   /** A class mostly rejects false evidence, and without the truth its quorum would then stall. */
   truthBesideUntried: 70,
-  /** In a late ending, they forge every message. No quorum depends on their votes any more. */
-  everyLateMessage: 50,
 };
 
 /**
@@ -105,7 +99,14 @@ export const LIE_SHARES = {
   forestalled: [0, 50],
 };
 
-export type KindOfLies = 'borrowed' | 'forged' | 'edited' | 'repeated' | 'malformed';
+export type KindOfLies =
+  | 'borrowed'
+  | 'forged'
+  | 'edited'
+  | 'unsigned'
+  | 'far'
+  | 'repeated'
+  | 'malformed';
 
 /** The draws of a scripted run: probabilities in percent, and lists of which it takes one entry. */
 export const SCRIPT = {
@@ -118,7 +119,12 @@ export const SCRIPT = {
     'malformed',
   ],
   /** A chain has few kinds of messages, and its safety rests on the certificates in them. */
-  forgedInChain: 50,
+  forged: { chain: 50, other: 10 },
+  far: 4,
+  /** Only if a proposal or a vote has a field that its signature leaves out. */
+  unsigned: { chain: 12, other: 6 },
+  /** Such a lie arrives before the true message. */
+  unsignedFirst: 30,
   /** Views change until an attacker leads one, because only a leader's lies are followed. */
   attackerLeads: { borrowed: 70, edited: 35, malformed: 25 },
   /** It may also lie later about the view that it has led. */
@@ -141,7 +147,15 @@ export const SCRIPT = {
   oneAway: 50,
   furtherRequest: 40,
   /** The runs that end with a check of progress, if the test names it. */
-  progress: { borrowed: 25, forged: 35, edited: 100, repeated: 100, malformed: 0 },
+  progress: {
+    borrowed: 25,
+    forged: 35,
+    edited: 100,
+    unsigned: 50,
+    far: 100,
+    repeated: 100,
+    malformed: 0,
+  },
 } as const;
 
 /** Probabilities of borrowed lies, in percent, for each true message or view. */
@@ -155,23 +169,26 @@ export const BORROWED_LIES = {
   withheld: 80,
 };
 
-/** How many edited versions of one true message are sent, and the percentage of early votes. */
-export const EDITED_LIES = { mostOmissions: 3, mostSpoiled: 2, mostMalformed: 6, earlyVote: 80 };
+/** The draws of edited lies: counts for one true message, probabilities in percent, and lists. */
+export const EDITED_LIES = {
+  mostOmissions: 3,
+  mostSpoiled: 2,
+  mostMalformed: 6,
+  earlyVote: 80,
+  /** A receiver may take such a lie in place of the truth, and a quorum may then fail to form. */
+  anyEdit: 15,
+  /** One node is alone in a far view, or all wait there for a leader that is an attacker. */
+  farVictims: [1, Infinity],
+  /** No view follows the last one, and a timeout that grows with it overflows. */
+  farViews: [2000, Number.MAX_SAFE_INTEGER],
+};
 
-/** The draws of forged proofs: probabilities in percent, counts, and lists with one entry drawn. */
+/** The draws of forged proofs: a count, and probabilities in percent. */
 export const FORGED_PROOFS = {
   /** The claims in place of one message. Each has about six proofs. */
   claims: 2,
-  /** A claim begins as one of this many latest groups of equal votes. */
-  recent: [2, 4, 4, 12],
   /** After its false proofs, a leader proposes with a true one that is too old. */
   stale: 50,
-  /** Only a claim for a late view outranks a lock. */
-  views: ['own', 'own', 'latest', 'latest', 'latest', 'next'],
-  /** A run may have had no value but the locked one. */
-  newValue: 20,
-  /** The groups of true votes that differ from the claim in one field, or in their type. */
-  mostMisquoted: 3,
   /** A message that is no phase gets lies, or is sent unasked at the start of a view. */
   besidePhases: 35,
   unasked: 60,
@@ -182,6 +199,7 @@ export type KindOfCut =
   | 'lone decision'
   | 'unheard leader'
   | 'bare quorums'
+  | 'hidden quorum'
   | 'lone leader'
   | 'lost phase'
   | 'one leaves';
@@ -205,6 +223,8 @@ export const TIMED = {
   },
   /** Or one node decides alone, and no leader is heard but one that may ignore the locks. */
   loneDecision: { votes: 40, timeouts: 0 },
+  /** Or the first view leaves votes for a value that no one locks, as material for later lies. */
+  hiddenQuorum: { votes: 50, timeouts: 15 },
   /** Each node has requests of its own, or the next leader would propose the same value again. */
   separateRequests: 75,
   /** Decisions before the first view that goes wrong, and those that a long run adds. */

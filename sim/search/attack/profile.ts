@@ -1,5 +1,5 @@
 /** How a class decides and changes its view, as a few runs without lies show it. */
-import { timed, type Strategy, type World } from '../../engine/index.ts';
+import type { World } from '../../engine/index.ts';
 import { isPart, isSignature, ownName, positionsOf, signatureOf } from '../../faults/index.ts';
 import type { Part } from '../../faults/index.ts';
 import { decisionsIn } from '../calm.ts';
@@ -7,7 +7,7 @@ import { observationOf } from '../observation.ts';
 import { stretchOf } from '../run-length.ts';
 import type { SearchContext } from '../search-strategy.ts';
 import { Dice } from './dice.ts';
-import { Driver, type Truth } from './driver.ts';
+import { Driver, planned, type Truth } from './driver.ts';
 import { Stage } from './stage.ts';
 
 export interface Profile {
@@ -36,8 +36,6 @@ export const VALUES_PER_RUN = 10_000;
 const EVENTS_PER_RUN = 800;
 /** A leader may wait for a batch of requests, so another follows after this many timers. */
 const TIMERS_PER_REQUEST = 16;
-
-const planned: Strategy = { ...timed, name: 'attack', order: 'untimed' };
 
 /** A profile depends only on its context, so no run depends on an earlier one. */
 const profiles = new WeakMap<SearchContext, Profile>();

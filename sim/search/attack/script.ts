@@ -4,7 +4,6 @@
  */
 import type { PendingEvent } from '../../engine/index.ts';
 import type { Scope } from '../scope.ts';
-import { observationOf } from '../observation.ts';
 import { Dice } from './dice.ts';
 import type { Driver } from './driver.ts';
 import { MOST, SCRIPT, type KindOfLies } from './odds.ts';
@@ -58,13 +57,23 @@ export const EMPTY_SCRIPT: Script = {
   endsUncut: false,
 };
 
+/** A view in which this phase reaches no one. */
+export const lost = (phase: number): View => ({ phase, reaches: 'none', isOneAway: false });
+
 /** These rounds reach the first checkpoint of a small interval. */
 export const LAGGARD_SCRIPT: Script = { ...EMPTY_SCRIPT, earlierRounds: 3, laggard: 'asks' };
 
 export function drawScript(dice: Dice, nodes: number, lies: KindOfLies): Script {
   const seed = dice.below(1 << 30);
-  // Forged proofs need the same moments as borrowed ones.
-  const kind = lies === 'forged' ? 'borrowed' : lies;
+  // Forged proofs need the same moments as borrowed ones, and far views need none in particular.
+  const kind = lies === 'forged' ? 'borrowed' : lies === 'far' ? 'repeated' : lies;
+  if (kind === 'unsigned')
+    return {
+      ...EMPTY_SCRIPT,
+      seed,
+      views: [0, 0].map(lost).slice(dice.below(2)),
+      endsUncut: true,
+    };
   if (kind === 'repeated') {
     const reaches = dice.oneOf(['attackers', 'one and attackers'] as const);
     return { ...EMPTY_SCRIPT, seed, views: [{ phase: 1, reaches, isOneAway: false }] };
@@ -175,11 +184,10 @@ function typeOf({ payload }: PendingEvent): unknown {
 }
 
 /** A correct node that has decided most, because it would tell the others. */
-function foremost({ world }: Driver, correct: readonly number[], dice: Dice): number {
-  const decidedBy = (node: number): number => observationOf(world, node)?.decided ?? 0;
-  const most = Math.max(...correct.map(decidedBy));
+function foremost(driver: Driver, correct: readonly number[], dice: Dice): number {
+  const most = Math.max(...correct.map((node) => driver.decidedBy(node)));
   const place = dice.below(correct.length);
-  const ahead = correct.filter((node) => decidedBy(node) === most);
+  const ahead = correct.filter((node) => driver.decidedBy(node) === most);
   return ahead[place % ahead.length] ?? -1;
 }
 

@@ -5,7 +5,6 @@
  */
 import { leftOf, type PendingEvent, type World } from '../../engine/index.ts';
 import { flattened, type Part } from '../../faults/index.ts';
-import { observationOf } from '../observation.ts';
 import { scaledLength } from '../run-length.ts';
 import type { SearchContext } from '../search-strategy.ts';
 import { Dice } from './dice.ts';
@@ -89,7 +88,10 @@ export function drawPlan(driver: Driver, profile: Profile, isLong: boolean): Tim
   const afterDecision = (view: number): KindOfCut =>
     view === 0 ? 'lone decision' : 'unheard leader';
   const isLone = driver.percent(TIMED.loneDecision[leaves]);
-  const cutOf = isLone ? afterDecision : () => driver.oneOf(cuts);
+  const isHidden = driver.hasLyingClass && driver.percent(TIMED.hiddenQuorum[leaves]);
+  const usual = (view: number): KindOfCut =>
+    isHidden && view === 0 ? 'hidden quorum' : driver.oneOf(cuts);
+  const cutOf = isLone ? afterDecision : usual;
   return {
     seed: driver.below(1 << 30),
     calmBefore: decisions === 0 ? 0 : depth + decisions - 1,
@@ -253,9 +255,8 @@ class TimedViews {
     if (from === this.away || actor === this.away) return true;
     const message = flattened(payload as Part);
     const phase = phases.indexOf(message['type']);
-    const decidedBy = (node: number): number =>
-      observationOf(this.driver.world, node)?.decided ?? 0;
-    if (this.hidesDecisions && phase < 0 && decidedBy(from) > decidedBy(actor)) return true;
+    const isNews = phase < 0 && this.hidesDecisions;
+    if (isNews && this.driver.decidedBy(from) > this.driver.decidedBy(actor)) return true;
     const view = phase < 0 ? undefined : this.views.get(placeIn(message, placeNames));
     const author = authorOf(message, this.driver.world.nodeIds, from);
     return view?.holds(phase, author, actor) === true;

@@ -25,9 +25,9 @@ export class UntriedLies {
     return [...chosen.values()];
   }
 
-  /** Whether to send a message that replaces none. No call would await an extra reply. */
+  /** Whether to send a message that replaces none. */
   admits(link: string, message: Part): boolean {
-    return !('$reply' in message) && this.count(link, message) <= MOST_REPEATS;
+    return this.count(link, message) <= MOST_REPEATS;
   }
 
   private count(use: string, message: Part): number {

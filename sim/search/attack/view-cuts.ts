@@ -27,6 +27,12 @@ export const UNCUT: ViewCut = { holds: () => false, leaves: -1 };
 export const CUTS: Readonly<Record<KindOfCut, (facts: ViewFacts) => ViewCut>> = {
   none: () => UNCUT,
   'bare quorums': bareQuorums,
+  // The votes for the proposal are one short, so only an attacker can make a certificate of them.
+  'hidden quorum': ({ dice, nodes, quorum, first, heard }) => {
+    const order = [...new Set([...heard, ...dice.inAnyOrder(nodes)])];
+    const missing = order.filter((node) => node !== first).slice(0, nodes.length - quorum + 1);
+    return { holds: (phase, _author, to) => phase === 0 && missing.includes(to), leaves: -1 };
+  },
   'lone decision': loneDecision,
   'unheard leader': ({ heard }) => ({
     holds: (phase, author) => phase === 0 && !heard.includes(author),

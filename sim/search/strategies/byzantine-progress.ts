@@ -2,10 +2,14 @@
  * Timed runs in which the Byzantine nodes never stop misbehaving. The correct nodes must still make
  * progress, so a run lasts until the liveness invariants have seen some.
  */
-import { isEventual, checkAtStop, run } from '../../engine/index.ts';
-import { needsWholePhase } from '../../progress/index.ts';
+import { isEventual, checkAtStop, run, timed, type World } from '../../engine/index.ts';
+import { checksProgressAfterLies, needsWholePhase } from '../../progress/index.ts';
 import { pick } from '../../faults/index.ts';
 import type { BehaviourName, TimedFault } from '../../faults/index.ts';
+import type { Library } from '../attack/library.ts';
+import { withCheckOfLies } from '../class-runs.ts';
+import { Rng } from '../rng.ts';
+import type { Played, SearchContext, Watch } from '../search-strategy.ts';
 import { timedStrategy } from './timed.ts';
 
 /** A node misbehaves from the start, or after the cluster has done some work. */
@@ -20,6 +24,7 @@ const STALLING: readonly BehaviourName[] = [
   'corrupt',
   'lying-view-change',
   'flood',
+  'forge',
   'own',
 ];
 /** Above the bound of any liveness check with usual timeouts. A run that progresses ends early. */
@@ -64,3 +69,30 @@ export const byzantineProgress = timedStrategy(
     return { events: counters.events, violation, world, worldSeed, timeline };
   },
 );
+
+/**
+ * The same for a class, on a copy of a new world. Null if it owes no progress: the Byzantine nodes
+ * may waste each of their turns, and a pipeline of k views may then need 2k - 1 correct leaders in
+ * a row, as Streamlet does.
+ */
+export function checkUnderAttack(
+  context: SearchContext,
+  number: number,
+  world: World,
+  { viewsPerDecision, hasUnsigned }: Pick<Library, 'viewsPerDecision' | 'hasUnsigned'>,
+  watch?: Watch,
+): Played | null {
+  const correct = world.correctNodes.length;
+  const liars = world.nodes.length - correct;
+  const isTolerated = 2 * liars < correct && 2 * viewsPerDecision - 1 <= Math.ceil(correct / liars);
+  if (!isTolerated || viewsPerDecision === 0 || !checksProgressAfterLies(world)) return null;
+  const rng = new Rng(context.seedOf(number) + 3);
+  const effective = STALLING.filter((name) => name !== 'silent' && name !== 'own');
+  // A lie that must precede every true message leaves no room for a second behaviour.
+  const isPassingOn = hasUnsigned && rng.below(3) === 0;
+  const drawn = Array.from({ length: 1 + rng.below(2) }, () => rng.among(effective));
+  const behaviours = isPassingOn ? (['forge'] as const) : [...new Set(drawn)];
+  const played = { events: 0, violation: null, world, worldSeed: context.worldSeedOf(number) };
+  const control = (): World => context.copy(number, timed);
+  return withCheckOfLies(context, number, played, { behaviours, control }, watch);
+}

@@ -1,12 +1,13 @@
 /**
  * Learns what the certificates in a class's messages prove: which votes they hold, and which fields
- * of the message repeat those of the votes. All messages here are flat.
+ * of the message repeat those of the votes. A vote may name its block only by a digest, so it
+ * counts as having the fields of the proposal that it answers. All messages here are flat.
  */
-import { isEqual } from '../../engine/index.ts';
-import { isRecord } from './flat.ts';
-import { holdsSignature, signatureOf, type Part } from './parts.ts';
-import { kindOf } from './shapes.ts';
-import { isSignature, isTypeField, ownName } from './structure.ts';
+import { isEqual, isObject } from '../../../engine/index.ts';
+import { isRecord } from '../flat.ts';
+import { holdsSignature, signatureOf, type Part } from '../parts.ts';
+import { positionsOf } from './borrow.ts';
+import { isSignature, isTypeField, kindOf, ownName } from '../structure.ts';
 
 type Path = readonly string[];
 
@@ -29,15 +30,19 @@ export interface Certificate {
   readonly bindings: readonly Binding[];
 }
 
-export function certificatesIn(messages: readonly Part[]): Certificate[] {
+/** Begins the name of a field that a vote has from its proposal. */
+export const OF_PROPOSAL = '$proposed ';
+
+/** The certificates in `examples`, which are among the messages. */
+export function certificatesIn(messages: readonly Part[], examples = messages): Certificate[] {
   const origins = new Map<number, Pick<Certificate, 'vote' | 'seal'>>();
   for (const vote of messages) {
     for (const [seal, value] of Object.entries(vote)) {
-      if (isSignature(value)) origins.set(value.tag, { vote, seal });
+      if (isSignature(value) && !origins.has(value.tag)) origins.set(value.tag, { vote, seal });
     }
   }
   const found = new Map<string, Certificate>();
-  for (const example of messages) {
+  for (const example of examples) {
     const fields = fieldsIn(example);
     for (const { path } of fields) {
       const items = itemsAt(example, path);
@@ -45,15 +50,48 @@ export function certificatesIn(messages: readonly Part[]): Certificate[] {
       if (origin === undefined || items.length < 2) continue;
       const kind = kindOf(example);
       const key = [kind, kindOf(origin.vote), ...path].join();
-      const first = { kind, path, example, ...origin, bindings: bindingsOf(fields, origin.vote) };
+      const vote = withProposal(origin.vote, messages);
+      const beside = fields.filter((one) => !isWithin(path, one.path));
+      const first = { kind, path, example, ...origin, bindings: bindingsOf(beside, vote) };
       const known = found.get(key) ?? first;
       // Two numbers may happen to be equal in one message.
-      const holds = (one: Binding): boolean =>
-        isEqual(valueIn(example, one.path), origin.vote[one.field]);
+      const holds = (one: Binding): boolean => isEqual(valueIn(example, one.path), vote[one.field]);
       found.set(key, { ...known, bindings: known.bindings.filter(holds) });
     }
   }
   return [...found.values()];
+}
+
+/** The vote, with the content of the latest earlier message of each other type in its place. */
+export function withProposal(vote: Part, messages: readonly Part[]): Part {
+  const places = positionsOf(vote).map(([name, value]) => [ownName(name), value]);
+  const isInPlace = (message: Part): boolean => {
+    const theirs = positionsOf(message).map(([name, value]) => [ownName(name), value]);
+    return places.every((place) => theirs.some((one) => isEqual(one, place)));
+  };
+  const earlier = messages.slice(0, messages.indexOf(vote));
+  const content = earlier
+    .filter((message) => message['type'] !== vote['type'] && isInPlace(message))
+    .flatMap((message) =>
+      Object.entries(message)
+        .filter(([name, value]) => !(name in vote) && isContent(name, value))
+        .map(([name, value]) => [
+          `${OF_PROPOSAL}${String(message['type'])} ${ownName(name)}`,
+          value,
+        ]),
+    );
+  return { ...vote, ...Object.fromEntries(content) };
+}
+
+/** Whether a field may be a value, a digest or a block. */
+export function isContent(name: string, value: unknown): boolean {
+  return (
+    !isTypeField(name) && !isSignature(value) && (typeof value === 'string' || isObject(value))
+  );
+}
+
+function isWithin(path: Path, outer: Path): boolean {
+  return outer.every((name, i) => path[i] === name);
 }
 
 /** The signed items of a certificate, or none if there is no certificate at this path. */
@@ -122,14 +160,24 @@ function fieldsIn(record: Part, outer: Path = []): { path: Path; value: unknown 
   });
 }
 
-/** A field with the name of a vote's field repeats only that one. */
+/**
+ * A field with the name of a vote's field repeats only that one. A block is repeated as a whole,
+ * because its digest would change with any of its fields.
+ */
 function bindingsOf(fields: readonly { path: Path; value: unknown }[], vote: Part): Binding[] {
-  const stated = Object.keys(vote).filter((one) => !isTypeField(one) && !holdsSignature(vote[one]));
-  return fields.flatMap(({ path, value }) => {
+  const proposed = Object.keys(vote).filter((name) => name.startsWith(OF_PROPOSAL));
+  const stated = Object.keys(vote).filter(
+    (name) => !proposed.includes(name) && !isTypeField(name) && !holdsSignature(vote[name]),
+  );
+  const all = fields.flatMap(({ path, value }) => {
     const namesakes = stated.filter((field) => ownName(field) === ownName(path.at(-1) as string));
-    const candidates = namesakes.length > 0 ? namesakes : stated;
-    return candidates
-      .filter((field) => isEqual(vote[field], value))
-      .map((field) => ({ path, field }));
+    const isRepeated = (field: string): boolean => isEqual(vote[field], value);
+    const direct = (namesakes.length > 0 ? namesakes : stated).filter(isRepeated);
+    const repeated = direct.length > 0 ? direct : proposed.filter(isRepeated).slice(0, 1);
+    return repeated.map((field) => ({ path, field }));
   });
+  return all.filter(
+    ({ path }) =>
+      !all.some((outer) => outer.path.length < path.length && isWithin(path, outer.path)),
+  );
 }

@@ -2,13 +2,14 @@
  * Makes lies of true messages, from this run or from another. The class itself has computed their
  * digests, so each lie is wrong in one thing only. All messages here are flat.
  */
-import { isEqual } from '../../engine/index.ts';
+import { isEqual } from '../../../engine/index.ts';
 import { hasEvidence } from './claims.ts';
-import { isListedStamp, isRecord } from './flat.ts';
-import { holdsSignature, signatureOf, type Part } from './parts.ts';
-import { signedAs, withSignature, type Forger } from './rewrite.ts';
-import { kindOf, pathText, without, type Omission } from './shapes.ts';
-import { isPosition, isSignature, ownName } from './structure.ts';
+import { isListedStamp, isRecord } from '../flat.ts';
+import type { Forger } from '../forger.ts';
+import { holdsSignature, signatureOf, type Part } from '../parts.ts';
+import { signedAs, withSignature } from './rewrite.ts';
+import { pathText, without, type Omission } from './omissions.ts';
+import { isPlace, isSignature, kindOf, ownName } from '../structure.ts';
 
 /** Returns the quoted parts that take the place of some others, which are side by side. */
 type Replace = (parts: readonly Part[], path: string) => readonly unknown[];
@@ -17,8 +18,13 @@ type Replace = (parts: readonly Part[], path: string) => readonly unknown[];
 const TRUE_GROUPS = [0, 1, 2, 3];
 
 export function positionsOf(message: Part): [name: string, value: number][] {
-  return Object.entries(message).filter(
-    (field): field is [string, number] => typeof field[1] === 'number' && isPosition(field[0]),
+  return Object.entries(message).filter((field): field is [string, number] => isPlace(...field));
+}
+
+/** The versions of a message in which one position is another. */
+export function movedBy(message: Part, moves: (now: number) => readonly number[]): Part[] {
+  return positionsOf(message).flatMap(([name, now]) =>
+    moves(now).map((next) => ({ ...message, [name]: next })),
   );
 }
 
@@ -111,6 +117,12 @@ export function spoiledVersions(self: string, truth: Part): Omission[] {
     })),
   );
   return versions.filter(({ message }) => !isEqual(message, truth));
+}
+
+/** The message with its evidence spoiled, or replaced by what others have signed elsewhere. */
+export function falseEvidence(forger: Forger, truth: Part): Part {
+  const spoiled = spoiledVersions(forger.self, truth).map(({ message }) => message);
+  return forger.oneOf([...spoiled, ...withFalseEvidence(forger, truth)]) ?? truth;
 }
 
 /**

@@ -1,10 +1,25 @@
 /** Builds false certificates from the true votes of one run. All messages here are flat. */
-import { contentHash } from '../../engine/index.ts';
-import { claimIn, damaged, isSignature, itemsAt, positionsOf } from '../../faults/index.ts';
-import { kindOf, ownName, signatureOf, signedAs, withSignature } from '../../faults/index.ts';
-import type { Certificate, Forger, Part } from '../../faults/index.ts';
-import type { Dice } from './dice.ts';
-import { FORGED_PROOFS } from './odds.ts';
+import { contentHash, isEqual, type Signature } from '../../../engine/index.ts';
+import type { Forger } from '../forger.ts';
+import { signatureOf, type Part } from '../parts.ts';
+import { isSignature, kindOf, ownName } from '../structure.ts';
+import { positionsOf } from './borrow.ts';
+import { certificatesIn, claimIn, isContent, itemsAt, OF_PROPOSAL } from './certificates.ts';
+import { withCertificate, withProposal, type Certificate } from './certificates.ts';
+import { hasEvidence } from './claims.ts';
+import { signedAs, withSignature } from './rewrite.ts';
+import { damaged } from './values.ts';
+
+/** A claim begins as one of this many latest groups of equal votes. */
+const RECENT = [2, 4, 4, 12];
+/** Or it is another value that a quorum has voted for in some view, and that may break a lock. */
+const RIVAL_PERCENT = 50;
+/** Only a claim for a late view outranks a lock. */
+const VIEWS = ['own', 'own', 'latest', 'latest', 'latest', 'next'] as const;
+/** A run may have had no value but the locked one. */
+const NEW_VALUE_PERCENT = 20;
+/** The groups of true votes that differ from the claim in one field, or in their type. */
+const MOST_MISQUOTED = 3;
 
 /** The votes of one kind that say the same. */
 interface Votes {
@@ -19,6 +34,17 @@ interface Votes {
 export interface Proof {
   readonly claim: Part;
   readonly items: readonly Part[];
+}
+
+/** The message with a claim that has no quorum, and one false proof of it. */
+export function falseProof(forger: Forger, truth: Part): Part {
+  const truths = forger.seen.said.map(({ message }) => message);
+  const examples = truths.filter((one) => one['type'] === truth['type'] && hasEvidence(one));
+  const certificate = forger.oneOf(examples.length > 0 ? certificatesIn(truths, examples) : []);
+  if (certificate?.kind !== kindOf(truth)) return truth;
+  const quorum = itemsAt(certificate.example, certificate.path).length;
+  const [proof] = new Proofs(certificate, forger, quorum, truths).draw(truth, {});
+  return proof ? withCertificate(truth, certificate, proof.claim, proof.items) : truth;
 }
 
 export class Proofs {
@@ -36,33 +62,47 @@ export class Proofs {
     this.certificate = certificate;
     this.forger = forger;
     this.quorum = quorum;
-    this.fields = [...new Set(certificate.bindings.map(({ field }) => field))];
-    this.kind = kindOf(certificate.vote);
-    const positions = positionsOf(certificate.vote).map(([name]) => name);
+    const { bindings, vote } = certificate;
+    const bound = bindings.map(({ field }) => field);
+    const hasBlock = bound.some((name) => name.startsWith(OF_PROPOSAL));
+    const isDigest = (name: string): boolean =>
+      hasBlock && isContent(name, vote[name]) && !forger.labels.nodeIn(name, vote[name]);
+    this.fields = [...new Set([...bound, ...Object.keys(vote).filter(isDigest)])];
+    this.kind = kindOf(vote);
+    const positions = positionsOf(vote).map(([name]) => name);
     this.places = positions.filter((name) => this.fields.includes(name));
-    for (const message of truths) this.read(message);
+    for (const message of truths) this.read(message, hasBlock ? truths : []);
   }
 
-  /** One claim without a quorum, and proofs of it that are each wrong in one thing. */
-  draw(dice: Dice, fixed: Part): Proof[] {
-    const groups = [...this.groups.values()];
+  /** A claim without a quorum in place of that of `model`, and proofs of it with one flaw each. */
+  draw(model: Part, fixed: Part): Proof[] {
+    const { forger } = this;
+    const groups = [...this.groups.values()].filter(({ items }) => items.size > 0);
     const stating = groups.filter((one) => !Object.values(one.claim).includes(null));
-    const source = dice.oneOf(stating.slice(-dice.oneOf(FORGED_PROOFS.recent)));
+    const usable = groups.filter((one) => distanceOf(fixed, one.claim) === 0);
+    const told = Object.entries(claimIn(model, this.certificate));
+    const isRival = (one: Votes): boolean =>
+      stating.includes(one) &&
+      one.items.size + 1 >= this.quorum &&
+      told.some(([name, value]) => !this.places.includes(name) && !isEqual(one.claim[name], value));
+    const rival = forger.percent(RIVAL_PERCENT) ? forger.oneOf(usable.filter(isRival)) : undefined;
+    const source = rival ?? forger.oneOf(stating.slice(-(forger.oneOf(RECENT) ?? 0)));
     if (source === undefined) return [];
-    const voted = groups.filter((one) => one.kind === this.kind && one.items.size > 0);
+    const voted = usable.filter(({ kind }) => kind === this.kind);
     const latest = voted.toSorted((a, b) => this.compare(a.claim, b.claim)).at(-1) ?? source;
-    const drawn = { ...this.claimFrom(dice, source.claim, latest.claim), ...fixed };
+    const view = rival === undefined ? forger.oneOf(VIEWS) : 'latest';
+    const drawn = { ...this.claimFrom(source.claim, latest.claim, view), ...fixed };
     const isTrue = this.supportersOf(drawn).length + 1 >= this.quorum;
-    const claim = isTrue || dice.percent(FORGED_PROOFS.newValue) ? withNewValue(drawn) : drawn;
+    const claim = isTrue || forger.percent(NEW_VALUE_PERCENT) ? withNewValue(drawn) : drawn;
     const supporters = this.supportersOf(claim);
     if (supporters.length + 1 >= this.quorum) return [];
     const own = this.itemBy(this.forger.self, claim);
     const filled = (items: readonly Part[], spare: readonly Part[]): Part[] =>
       [...items, own, ...spare].slice(0, this.quorum);
     const signers = new Set([...supporters, own].map((item) => signatureOf(item)?.signer));
-    const absent = this.forger.seen.world.nodeIds.filter((node) => !signers.has(node));
-    const alike = groups.filter((one) => distanceOf(one.claim, claim) <= 1 && one.items.size > 0);
-    const misquoted = new Set([source, latest, ...alike.slice(-FORGED_PROOFS.mostMisquoted)]);
+    const absent = forger.world.nodeIds.filter((node) => !signers.has(node));
+    const alike = groups.filter((one) => distanceOf(one.claim, claim) <= 1);
+    const misquoted = new Set([source, latest, ...alike.slice(-MOST_MISQUOTED)]);
     const versions = [
       [],
       filled(supporters, []),
@@ -74,11 +114,11 @@ export class Proofs {
       ...[...misquoted].map(({ items }) => filled([...items.values()], [])),
     ];
     const distinct = new Map(versions.map((items) => [contentHash(items), items]));
-    return dice.inAnyOrder([...distinct.values()]).map((items) => ({ claim, items }));
+    return forger.inAnyOrder([...distinct.values()]).map((items) => ({ claim, items }));
   }
 
   /** An early claim with its true proof. A claim about the start of the chain needs no votes. */
-  stale(dice: Dice, fixed: Part): Proof[] {
+  stale(fixed: Part): Proof[] {
     const proofs = [...this.groups.values()].flatMap(({ kind, claim, items, proof }): Proof[] => {
       const isFit = kind === this.kind && distanceOf(fixed, claim) === 0;
       if (!isFit || Object.values(claim).includes(null)) return [];
@@ -87,12 +127,12 @@ export class Proofs {
       return all.length < this.quorum ? [] : [{ claim, items: all.slice(0, this.quorum) }];
     });
     if (proofs.length === 0) return [];
-    return [proofs[Math.min(dice.below(proofs.length), dice.below(proofs.length))] as Proof];
+    const { draw } = this.forger;
+    return [proofs[Math.min(draw(proofs.length), draw(proofs.length))] as Proof];
   }
 
   /** A value of this run in its own view, in the latest, or in the one after that. */
-  private claimFrom(dice: Dice, source: Part, latest: Part): Part {
-    const view = dice.oneOf(FORGED_PROOFS.views);
+  private claimFrom(source: Part, latest: Part, view?: string): Part {
     if (view === 'own') return source;
     const isRaised = (name: string): boolean => view === 'next' && name === this.places.at(-1);
     const places = this.places.map((name) => [name, Number(latest[name]) + Number(isRaised(name))]);
@@ -109,18 +149,23 @@ export class Proofs {
   }
 
   /** A true certificate also has votes that were never sent, such as that of its collector. */
-  private read(message: Part): void {
-    const { certificate, fields } = this;
+  private read(message: Part, proposals: readonly Part[]): void {
+    const { certificate, fields, forger } = this;
     const seal = message[certificate.seal];
+    const claimOf = (vote: Part): Part =>
+      Object.fromEntries(fields.map((name) => [name, vote[name]]));
     if (kindOf(message) === certificate.kind) {
-      const claim = claimIn(message, certificate);
       const items = itemsAt(message, certificate.path);
+      // Only the votes may have the digest.
+      const votes = items.map((item) => forger.seen.originOf(signatureOf(item) as Signature));
+      const vote = votes.find((one) => one !== undefined && kindOf(one) === this.kind) ?? {};
+      const claim = claimOf({ ...vote, ...claimIn(message, certificate) });
       const group = this.add(this.kind, claim, items);
       if (group !== null) group.proof = items;
     }
     if (!isSignature(seal) || !Object.keys(message).every((name) => name in certificate.vote))
       return;
-    const claim = Object.fromEntries(fields.map((name) => [name, message[name]]));
+    const claim = claimOf(withProposal(message, proposals));
     this.add(kindOf(message), claim, [withSignature(this.itemBy(seal.signer, message), seal)]);
   }
 
@@ -163,8 +208,8 @@ function withNewValue(claim: Part): Part {
   );
 }
 
+/** A block and its digest count as one field. */
 function distanceOf(one: Part, other: Part): number {
-  const differs = (name: string): boolean =>
-    contentHash([one[name]]) !== contentHash([other[name]]);
-  return Object.keys(one).filter(differs).length;
+  const names = Object.keys(one).filter((name) => !name.startsWith(OF_PROPOSAL));
+  return names.filter((name) => !isEqual(one[name], other[name])).length;
 }

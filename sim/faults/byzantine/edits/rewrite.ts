@@ -1,14 +1,14 @@
 /**
  * Changes what a message claims, throughout the message. The parts of others no longer fit: true
- * evidence replaces them if there is any, and a flaw otherwise. `signing.ts` signs the result.
+ * evidence replaces them if there is any, and a flaw otherwise. `lieOf` signs the result.
  */
-import { isEqual } from '../../engine/index.ts';
-import type { Signature } from '../../engine/index.ts';
-import { isListedStamp } from './flat.ts';
-import type { Labels } from './labels.ts';
-import { holdsSignature, isPart, isRequest, signatureOf } from './parts.ts';
-import type { Part, SeenParts } from './parts.ts';
-import { isSeal, isSignature, isTypeField } from './structure.ts';
+import { isEqual } from '../../../engine/index.ts';
+import type { Signature } from '../../../engine/index.ts';
+import { isListedStamp } from '../flat.ts';
+import type { Forger } from '../forger.ts';
+import { holdsSignature, isPart, isRequest, signatureOf } from '../parts.ts';
+import type { Part } from '../parts.ts';
+import { isSeal, isSignature, isTypeField } from '../structure.ts';
 
 /** Each gets past a receiver that omits one check, so a message has only one of them. */
 export const FLAWS = [
@@ -34,13 +34,6 @@ export interface Claim {
   /** The only field of the message that changes. Default: all. */
   readonly within?: string | undefined;
   readonly flaw: Flaw;
-}
-
-export interface Forger {
-  readonly seen: SeenParts;
-  readonly labels: Labels;
-  readonly self: string;
-  readonly draw: (bound: number) => number;
 }
 
 /** Returns the same object if the claim changes nothing. */

@@ -1,31 +1,23 @@
 /**
  * What an attacker may claim instead of the truth. All of it follows from the shapes of messages.
  */
-import { isEqual, signAs, type AnyMessage } from '../../engine/index.ts';
-import { adversaryOf } from './adversary.ts';
-import { damaged } from './invent.ts';
-import { holdsSignature, isPart, mentions, partsIn, signatureOf, type Part } from './parts.ts';
-import { FLAWS, rewritten, signedAs, type Claim, type Forger } from './rewrite.ts';
-import { isPosition, isSignature, isTypeField } from './structure.ts';
+import { isEqual, signAs, type AnyMessage } from '../../../engine/index.ts';
+import type { Forger } from '../forger.ts';
+import { holdsSignature, isPart, mentions, partsIn, signatureOf, type Part } from '../parts.ts';
+import { FLAWS, rewritten, signedAs, type Claim } from './rewrite.ts';
+import { isPlace, isSignature, isTypeField } from '../structure.ts';
+import { damaged } from './values.ts';
 
 type Edit = Claim['edit'];
 type MakeClaim = (forger: Forger, part: Part) => Omit<Claim, 'flaw'> | null;
 
-function oneOf<T>({ draw }: Forger, items: readonly T[]): T | undefined {
-  return items.length === 0 ? undefined : items[draw(items.length)];
-}
-
 /** The fields in which a part says something: not its type, author, signature or evidence. */
-function statedIn({ seen, labels }: Forger, part: Part): string[] {
+function statedIn({ world, labels }: Forger, part: Part): string[] {
   return Object.keys(part).filter((name) => {
     const value = part[name];
-    const isActor = seen.world.actorIndex.has((labels.nodeIn(name, value) ?? value) as string);
+    const isActor = world.actorIndex.has((labels.nodeIn(name, value) ?? value) as string);
     return !isTypeField(name) && !isActor && !holdsSignature(value);
   });
-}
-
-function isPlace(part: Part, name: string): boolean {
-  return typeof part[name] === 'number' && isPosition(name);
 }
 
 /** A digest or a request means the same under any name. A number or a list does not. */
@@ -42,11 +34,11 @@ function replacing(from: Part, to: Part, names: readonly string[]): Edit {
 
 /** The content of another part in the same place, or else a value that no node has proposed. */
 const otherContent: MakeClaim = (forger, part) => {
-  const names = statedIn(forger, part).filter((name) => !isPlace(part, name));
+  const names = statedIn(forger, part).filter((name) => !isPlace(name, part[name]));
   const others = forger.seen
     .having(statedIn(forger, part))
     .filter((one) => names.some((name) => !isEqual(one[name], part[name])));
-  const other = oneOf(forger, others);
+  const other = forger.oneOf(others);
   if (other === undefined) {
     const word = wordOf(forger, part);
     return typeof word === 'string'
@@ -54,7 +46,7 @@ const otherContent: MakeClaim = (forger, part) => {
       : null;
   }
   // One field alone sets a value against its digest.
-  const chosen = forger.draw(3) === 0 ? [oneOf(forger, names) as string] : names;
+  const chosen = forger.draw(3) === 0 ? [forger.oneOf(names) as string] : names;
   return { edit: replacing(part, other, chosen) };
 };
 
@@ -67,10 +59,10 @@ const denial: MakeClaim = (forger, part) => {
 /** The same content in a neighbouring place: everywhere, or only inside the evidence. */
 const otherPlace: MakeClaim = (forger, part) => {
   const numbers = statedIn(forger, part).filter((name) => typeof part[name] === 'number');
-  const name = oneOf(forger, numbers);
+  const name = forger.oneOf(numbers);
   if (name === undefined) return null;
   const was = part[name] as number;
-  const now = oneOf(forger, [was - 1, was - 1, was + 1, 2 * was]) as number;
+  const now = forger.oneOf([was - 1, was - 1, was + 1, 2 * was]) as number;
   const isAnyName = forger.draw(3) === 0;
   if (now < 0 || now === was) return null;
   return {
@@ -81,30 +73,7 @@ const otherPlace: MakeClaim = (forger, part) => {
   };
 };
 
-function setting(part: Part, fields: Part): Pick<Claim, 'edit'> {
-  return { edit: (_value, name, around) => (around[0]?.[0] === part ? fields[name] : undefined) };
-}
-
-/** Some fields from another part of the same shape, such as an older certificate. */
-const graft: MakeClaim = (forger, part) => {
-  const other = oneOf(forger, forger.seen.like(part)) ?? part;
-  const stated = statedIn(forger, part);
-  const fields = Object.entries(other).filter(([name, value]) => {
-    return (isEvidence(part[name]) || stated.includes(name)) && !isEqual(value, part[name]);
-  });
-  return setting(part, Object.fromEntries(fields.filter(() => forger.draw(3) > 0)));
-};
-
-/** A list without one member or without any, or in the opposite order. */
-const otherList: MakeClaim = (forger, part) => {
-  const lists = Object.entries(part).filter(([, one]) => Array.isArray(one) && one.length > 0);
-  const [name, items] = (oneOf(forger, lists) ?? []) as [string?, unknown[]?];
-  if (name === undefined || items === undefined) return null;
-  const fewer = items.toSpliced(forger.draw(items.length), 1);
-  return setting(part, { [name]: oneOf(forger, [fewer, fewer, [], items.toReversed()]) });
-};
-
-const CLAIMS = [denial, denial, otherContent, otherContent, otherPlace, graft, otherList];
+const CLAIMS = [denial, denial, otherContent, otherContent, otherPlace];
 
 /** A random false version of a message, or the message itself if the draw does not apply to it. */
 export function forgeryOf(forger: Forger, message: Part): Part {
@@ -127,35 +96,40 @@ function claimed(
   parts: readonly Part[],
   claims: readonly MakeClaim[],
 ): Part {
-  const defined =
-    claims.includes(denial) && forger.draw(4) === 0
-      ? oneOf(forger, definedLies(forger, message))
-      : undefined;
-  if (defined !== undefined) return { ...defined };
-  const claim = oneOf(forger, claims)?.(forger, oneOf(forger, parts) ?? message);
+  const mayBeDefined = claims.includes(denial) && forger.draw(4) === 0;
+  const defined = mayBeDefined ? definedLie(forger, message) : message;
+  if (defined !== message) return defined;
+  const claim = forger.oneOf(claims)?.(forger, forger.oneOf(parts) ?? message);
   if (!claim) return message;
   const word = wordOf(forger, message);
   const fields = Object.keys(message).filter(
     (name) => hasEvidence(message) && (isEvidence(message[name]) || message[name] === word),
   );
-  const within = forger.draw(4) === 0 ? oneOf(forger, fields) : undefined;
+  const within = forger.draw(4) === 0 ? forger.oneOf(fields) : undefined;
   return rewritten(forger, message, { ...claim, within, flaw: flawOf(forger) });
 }
 
-/** The forgeries that the protocol's entry lists, if any. */
-function definedLies({ seen, self }: Forger, message: Part): readonly AnyMessage[] {
-  const { config, memory } = adversaryOf(seen.world);
-  const lies = config.own?.(message as unknown as AnyMessage, {
+/** Their author vouches for their form. */
+export const definedLies = new WeakSet<Part>();
+
+/** One of the forgeries that the protocol's entry lists. */
+export function definedLie(forger: Forger, truth: Part): Part {
+  const { world, adversary, node, self } = forger;
+  if (adversary.config.own === null || !('type' in truth)) return truth;
+  const lies = adversary.config.own(truth as unknown as AnyMessage, {
     self,
-    nodes: seen.world.nodeIds,
-    sign: (signer, content) => (signer === self ? signAs(seen.world, self, content) : null),
-    seen: (type) => memory.ofType(type).map(({ payload }) => payload as AnyMessage),
+    nodes: world.nodeIds,
+    sign: (signer, content) =>
+      adversary.keysOf(world, node).includes(signer) ? signAs(world, signer, content) : null,
+    seen: (type) => adversary.memory.ofType(type).map(({ payload }) => payload as AnyMessage),
   });
-  return lies ?? [];
+  const lie = (forger.oneOf(lies) as Part | undefined) ?? truth;
+  if (lie !== truth) definedLies.add(lie);
+  return lie;
 }
 
 function flawOf(forger: Forger): Claim['flaw'] {
-  return oneOf(forger, FLAWS) as Claim['flaw'];
+  return forger.oneOf(FLAWS) as Claim['flaw'];
 }
 
 /** The versions of a message in which one number, such as its slot, is that of `part`. */

@@ -1,0 +1,118 @@
+/**
+ * Whether a lie has the form of true messages. A handler need not defend against data that a parser
+ * would reject: a missing field, a value of another type, or an unknown kind of record.
+ */
+import { isForkable } from '../../engine/index.ts';
+import type { Part } from './parts.ts';
+import { isPosition, isSignature, NAMES_A_TYPE } from './structure.ts';
+
+/** The lists of fields that records have had, by their text. */
+type Layouts = Map<string, readonly string[]>;
+
+/** What true messages have had at one path. */
+interface Place {
+  readonly types: Set<string>;
+  readonly layouts: Layouts;
+  /** One of its values was data, so the field does not name the kind of its record. */
+  isData: boolean;
+}
+
+/** A value in a message. `beside` are the fields of the record around it. */
+interface Item {
+  readonly path: string;
+  readonly name: string;
+  readonly value: unknown;
+  readonly beside: readonly string[];
+}
+
+const WORD = /^[A-Za-z_-]{3,}$/;
+/** A key of a table, such as a slot, a node or a digest, and not the name of a field. */
+const DATA_KEY = /\d/;
+/** The type of a class's message that names none in a usual field. Any field may then do so. */
+const UNTYPED = 'Message';
+
+export class Forms {
+  private readonly places = new Map<string, Place>();
+  /** By a field and its value: the layouts of the records of that kind, anywhere. */
+  private readonly kinds = new Map<string, Layouts>();
+
+  constructor(messages: readonly Part[] = []) {
+    for (const message of messages) this.add(message);
+  }
+
+  add(message: Part): void {
+    for (const item of itemsIn(message)) {
+      const { path, name, value, beside } = item;
+      const place: Place = this.places.get(path) ?? {
+        types: new Set(),
+        layouts: new Map(),
+        isData: false,
+      };
+      this.places.set(path, place);
+      const type = typeNameOf(value);
+      place.types.add(type);
+      if (type === 'record') withLayout(place.layouts, fieldsOf(value as Part));
+      if (type !== 'string' && type !== 'number') continue;
+      const kind = `${name}=${String(value)}`;
+      if (!mayNameKind(item, message['type'])) place.isData = true;
+      else this.kinds.set(kind, withLayout(this.kinds.get(kind) ?? new Map(), beside));
+    }
+  }
+
+  fits(message: Part): boolean {
+    return itemsIn(message).every(({ path, name, value, beside }) => {
+      const place = this.places.get(path);
+      const type = typeNameOf(value);
+      if (place?.types.has(type) !== true) return false;
+      if (type === 'record') return hasLayout(place.layouts, fieldsOf(value as Part));
+      if (place.isData || (type !== 'string' && type !== 'number')) return true;
+      return hasLayout(this.kinds.get(`${name}=${String(value)}`), beside);
+    });
+  }
+}
+
+/** To take data for a kind only loses the lies with a new value. The opposite would accuse. */
+function mayNameKind({ name, value }: Item, type: unknown): boolean {
+  if (typeof value === 'number' && isPosition(name)) return false;
+  if (type === UNTYPED || name === '$body' || NAMES_A_TYPE.test(name)) return true;
+  return typeof value === 'string' && (value === type || WORD.test(value));
+}
+
+function itemsIn(message: Part): Item[] {
+  const items: Item[] = [];
+  const visit = (item: Item): void => {
+    items.push(item);
+    const { path, name, value } = item;
+    const type = typeNameOf(value);
+    if (type !== 'list' && type !== 'record') return;
+    // A list that is a whole message is a tuple, whose items differ in their meaning.
+    const isTuple = type === 'list' && name === '$body';
+    const beside = isTuple ? Object.keys(value as Part) : fieldsOf(value as Part);
+    for (const [key, inner] of Object.entries(value as Part)) {
+      const field = beside.includes(key) ? key : '*';
+      visit({ path: `${path}.${field}`, name: field, value: inner, beside });
+    }
+  };
+  visit({ path: String(message['type']), name: '', value: message, beside: [] });
+  return items;
+}
+
+function fieldsOf(record: Part): string[] {
+  return Object.keys(record).filter((key) => !DATA_KEY.test(key));
+}
+
+function typeNameOf(value: unknown): string {
+  if (value === null) return 'null';
+  if (typeof value !== 'object') return typeof value;
+  if (Array.isArray(value)) return 'list';
+  return isSignature(value) || isForkable(value) ? 'opaque' : 'record';
+}
+
+function withLayout(layouts: Layouts, fields: readonly string[]): Layouts {
+  return layouts.set(fields.join(), fields);
+}
+
+/** Whether these are all the fields of some true record, and perhaps more. */
+function hasLayout(layouts: Layouts | undefined, fields: readonly string[]): boolean {
+  return [...(layouts?.values() ?? [])].some((one) => one.every((name) => fields.includes(name)));
+}

@@ -1,0 +1,48 @@
+/** A lie fits a true message of its kind, whichever field names that kind. */
+import { expect, test } from 'vitest';
+import { envelopeOf } from '../../sim/classes/messages.ts';
+import type { Plain } from '../../sim/engine/index.ts';
+import { Forms } from '../../sim/faults/index.ts';
+
+type Layout = (kind: string | number, fields: object) => unknown;
+
+const LAYOUTS: Record<string, Layout> = {
+  type: (type, fields) => ({ type, ...fields }),
+  kind: (kind, fields) => ({ kind, ...fields }),
+  'an unusual name': (t, fields) => ({ ...fields, t }),
+  'a wrapped record': (what, fields) => ({ type: 'consensus', payload: { what, ...fields } }),
+  'a tuple': (kind, fields) => [kind, fields],
+};
+
+function fitsIn(layout: Layout, kinds: readonly [string, string] | readonly [number, number]) {
+  const message = (...said: Parameters<Layout>) => envelopeOf(layout(...said) as Plain);
+  const forms = new Forms([
+    message(kinds[0], { view: 1, block: 'x=1' }),
+    message(kinds[1], { view: 1, digest: 'c0ffee' }),
+  ]);
+  return (...said: Parameters<Layout>): boolean => forms.fits(message(...said));
+}
+
+test.each(Object.entries(LAYOUTS))('the kind is in %s', (_name, layout) => {
+  const fits = fitsIn(layout, ['Propose', 'Vote']);
+  expect(fits('Vote', { view: 7, digest: 'c0ffee' })).toBe(true);
+  expect(fits('Propose', { view: 1, digest: 'c0ffee' })).toBe(false);
+  expect(fits('Vot1', { view: 1, digest: 'c0ffee' })).toBe(false);
+  expect(fits('Vote', { view: 'x', digest: 'c0ffee' })).toBe(false);
+});
+
+test.each(['type', 'kind', 'an unusual name'])('the kind is a number in %s', (name) => {
+  const fits = fitsIn(LAYOUTS[name] as Layout, [1, 2]);
+  expect([1, 2, 3].map((kind) => fits(kind, { view: 2, digest: 'c0ffee' }))).toEqual([
+    false,
+    true,
+    false,
+  ]);
+});
+
+test('a certificate may hold a vote of another kind, and a value may be new', () => {
+  const vote = (type: string, digest = 'c0ffee') => ({ type, digest });
+  const forms = new Forms([vote('precommit'), { type: 'proposal', proof: [vote('prevote')] }]);
+  expect(forms.fits({ type: 'proposal', proof: [vote('precommit', 'c0ffef')] })).toBe(true);
+  expect(forms.fits({ type: 'proposal', proof: [vote('proposal')] })).toBe(false);
+});
