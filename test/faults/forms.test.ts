@@ -46,3 +46,26 @@ test('a certificate may hold a vote of another kind, and a value may be new', ()
   expect(forms.fits({ type: 'proposal', proof: [vote('precommit', 'c0ffef')] })).toBe(true);
   expect(forms.fits({ type: 'proposal', proof: [vote('proposal')] })).toBe(false);
 });
+
+test.each<[string, unknown[], unknown]>([
+  ['lacks a field with a digit', [{ view: 1, sha256: 'c0ffee' }], { view: 1 }],
+  ['is a shorter tuple', [['vote', 1]], []],
+  [
+    'has text in a BigInt',
+    [{ view: { $: 'bigint', value: '1' } }],
+    { view: { $: 'bigint', value: 'x' } },
+  ],
+  [
+    'has the fields of another short kind',
+    [
+      { type: 'bft', body: { t: 'P', view: 1 } },
+      { type: 'bft', body: { t: 'PP', block: 'x=1' } },
+    ],
+    { type: 'bft', body: { t: 'PP', view: 1 } },
+  ],
+])('a message that %s does not fit', (_what, truths, lie) => {
+  const messages = truths.map((one) => envelopeOf(one as Plain));
+  const forms = new Forms(messages);
+  expect(messages.every((one) => forms.fits(one))).toBe(true);
+  expect(forms.fits(envelopeOf(lie as Plain))).toBe(false);
+});

@@ -204,13 +204,17 @@ function equivocation(
     });
     const substitutions = new Map(active.substitutions);
     const known = words.filter(({ value }) => substitutions.has(value as string));
-    if (known.length > 0) {
+    const edited = EDITS.otherContent(forger, truth);
+    // An earlier target of this broadcast has had the same edit, with all that else it changes.
+    const isSame = known.every(
+      ({ path, value }) => valueAt(edited, path) === substitutions.get(value as string),
+    );
+    if (!isSame) {
       return known.reduce(
         (said, { path, value }) => withValue(said, path, substitutions.get(value as string)),
         truth,
       );
     }
-    const edited = EDITS.otherContent(forger, truth);
     for (const { path, value } of words) {
       const said = valueAt(edited, path);
       if (typeof said === 'string' && said !== value) substitutions.set(value as string, said);

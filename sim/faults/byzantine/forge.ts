@@ -51,7 +51,9 @@ export function lieOf(
   const draft = laidOut(edited);
   const fits = (said: typeof seen.said): boolean =>
     new Forms(said.map(({ message }) => laidOut(message))).fits(draft);
-  const isKnown = known === 'any' || definedLies.has(edited) || known?.fits(draft) === true;
+  // Its author has chosen its form, and which signatures are valid.
+  if (definedLies.has(edited)) return draft as Plain;
+  const isKnown = known === 'any' || known?.fits(draft) === true;
   // Most lies fit the latest message of their type, which is far cheaper to read than all.
   if (!isKnown && !fits(seen.ofType(edited).slice(-1)) && !fits(seen.said)) return null;
   return signedForReceiver(world, adversary, { from: node, to }, draft) as Plain;

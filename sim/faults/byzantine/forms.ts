@@ -25,8 +25,8 @@ interface Item {
   readonly beside: readonly string[];
 }
 
-const WORD = /^[A-Za-z_-]{3,}$/;
-/** A key of a table, such as a slot, a node or a digest, and not the name of a field. */
+const WORD = /^(?:[A-Za-z_-]{3,}|[A-Z]+)$/;
+/** Each key of a table has a digit, as slots, nodes and digests do. So do a few fields. */
 const DATA_KEY = /\d/;
 /** The type of a class's message that names none in a usual field. Any field may then do so. */
 const UNTYPED = 'Message';
@@ -50,7 +50,7 @@ export class Forms {
       };
       this.places.set(path, place);
       const type = typeNameOf(value);
-      place.types.add(type);
+      place.types.add(exactTypeOf(item));
       if (type === 'record') withLayout(place.layouts, fieldsOf(value as Part));
       if (type !== 'string' && type !== 'number') continue;
       const kind = `${name}=${String(value)}`;
@@ -60,10 +60,11 @@ export class Forms {
   }
 
   fits(message: Part): boolean {
-    return itemsIn(message).every(({ path, name, value, beside }) => {
+    return itemsIn(message).every((item) => {
+      const { path, name, value, beside } = item;
       const place = this.places.get(path);
       const type = typeNameOf(value);
-      if (place?.types.has(type) !== true) return false;
+      if (place?.types.has(exactTypeOf(item)) !== true) return false;
       if (type === 'record') return hasLayout(place.layouts, fieldsOf(value as Part));
       if (place.isData || (type !== 'string' && type !== 'number')) return true;
       return hasLayout(this.kinds.get(`${name}=${String(value)}`), beside);
@@ -82,12 +83,10 @@ function itemsIn(message: Part): Item[] {
   const items: Item[] = [];
   const visit = (item: Item): void => {
     items.push(item);
-    const { path, name, value } = item;
+    const { path, value } = item;
     const type = typeNameOf(value);
     if (type !== 'list' && type !== 'record') return;
-    // A list that is a whole message is a tuple, whose items differ in their meaning.
-    const isTuple = type === 'list' && name === '$body';
-    const beside = isTuple ? Object.keys(value as Part) : fieldsOf(value as Part);
+    const beside = isTuple(item) ? Object.keys(value as Part) : fieldsOf(value as Part);
     for (const [key, inner] of Object.entries(value as Part)) {
       const field = beside.includes(key) ? key : '*';
       visit({ path: `${path}.${field}`, name: field, value: inner, beside });
@@ -97,8 +96,24 @@ function itemsIn(message: Part): Item[] {
   return items;
 }
 
+/** A list that is a whole message is a tuple, whose items differ in their meaning. */
+function isTuple({ name, value }: Item): boolean {
+  return name === '$body' && Array.isArray(value);
+}
+
+/** With the length of a tuple, and what an encoded value such as a `Map` is to its class. */
+function exactTypeOf(item: Item): string {
+  const type = typeNameOf(item.value);
+  if (isTuple(item)) return `tuple of ${(item.value as unknown[]).length}`;
+  if (type !== 'record') return type;
+  const { $: tag, value: content } = item.value as Part;
+  if (tag === 'bigint' && !/^-?\d+$/.test(String(content))) return 'string';
+  return typeof tag === 'string' ? tag : type;
+}
+
 function fieldsOf(record: Part): string[] {
-  return Object.keys(record).filter((key) => !DATA_KEY.test(key));
+  const keys = Object.keys(record);
+  return keys.every((key) => DATA_KEY.test(key)) ? [] : keys;
 }
 
 function typeNameOf(value: unknown): string {

@@ -84,7 +84,9 @@ export function checkUnderAttack(
 ): Played | null {
   const correct = world.correctNodes.length;
   const liars = world.nodes.length - correct;
-  const isTolerated = 2 * liars < correct && 2 * viewsPerDecision - 1 <= Math.ceil(correct / liars);
+  // In the first decision of a pipeline, the genesis block may stand for one view.
+  const depth = viewsPerDecision > 1 ? viewsPerDecision + 1 : 1;
+  const isTolerated = 2 * liars < correct && 2 * depth - 1 <= Math.ceil(correct / liars);
   if (!isTolerated || viewsPerDecision === 0 || !checksProgressAfterLies(world)) return null;
   const rng = new Rng(context.seedOf(number) + 3);
   const effective = STALLING.filter((name) => name !== 'silent' && name !== 'own');
