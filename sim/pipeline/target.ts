@@ -1,6 +1,6 @@
 /** The target of a search: a scenario with its rules and fault model. */
 import { endingIn, isEventual, nodeName, timed, World, type Invariant } from '../engine/index.ts';
-import { isMemberCheck, needsWholePhase } from '../progress/index.ts';
+import { isMemberCheck, needsWholePhase, showsDecisions } from '../progress/index.ts';
 import { recorderOf } from '../history/index.ts';
 import { tallyRun, wantsViolation } from '../evidence/index.ts';
 import type { Subject } from '../load/run/index.ts';
@@ -95,6 +95,7 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
       world.clients !== null &&
       !mayLie(scenario.network_assumptions) &&
       isLeaderless(begin(subject, seed).world),
+    decidesUnasked: faults === null && decidesUnasked(subject, seed),
     runsRaft: runsRaft(subject, world.invariants),
     hasClients: world.clients !== null,
     // Like final reads, outages and `atEnd` come at the end of a run, so some runs must be whole.
@@ -133,6 +134,7 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
     dueAtDuration: dueAtDuration(subject, world.invariants),
     supervised: supervisedIn(subject),
     ...(about.hasOnlyCommands && { hasOnlyCommands: true }),
+    ...(about.decidesUnasked && { decidesUnasked: true }),
     ...(isWrite && !drawFaults && { isWrite }),
     ...(drawFaults && { faultsOf: (worldSeed: string) => drawnTimeline(drawing, worldSeed) }),
     ...(about.leansOnClocks ? leaseOperations(subject) : {}),
@@ -151,6 +153,16 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
     ...(stateOf && { stateOf }),
     seed,
   };
+}
+
+/** Whether a protocol's correct nodes decide by themselves, as in Paxos for one value. */
+function decidesUnasked(subject: Subject, seed: string): boolean {
+  const { protocol, clients } = subject.prepare(seed).world;
+  const { catalogue, scenario } = subject;
+  const hasRequests = catalogue.protocols.get(scenario.protocol)?.searchRequests !== undefined;
+  const isProtocol = nodeKindOf(subject).runsPrograms !== true && protocol.isCostlyToCopy !== true;
+  if (!isProtocol || protocol.takesPuts !== false || clients !== null || hasRequests) return false;
+  return !mayLie(scenario.network_assumptions) && showsDecisions(begin(subject, seed).world);
 }
 
 /** A calm beginning would use up such a bound, and a longer run would exceed it. */

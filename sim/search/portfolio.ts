@@ -67,7 +67,7 @@ function sharesOf(test: Traits): Share[] {
   const hasPacedRuns = hasModel && runsPrograms && !runsRaft;
   return [
     share(phases, 512, showsRoles),
-    share(randomWalk, 64, isUntimed, { favoured: test.hasOnlyCommands }),
+    share(randomWalk, 64, isUntimed, { favoured: test.hasOnlyCommands || test.decidesUnasked }),
     share(pct, 8, isUntimed && runsPrograms),
     share(stalls, 64, isUntimed && (checksProgress || decidesDespiteLies), {
       favoured: showsRoles && checksProgress,

@@ -41,6 +41,8 @@ export interface Scope extends ProgressScope {
   readonly supervised?: readonly string[];
   /** The nodes are classes with clients but no log, so random walks go command by command. */
   readonly hasOnlyCommands?: boolean;
+  /** The nodes decide without any request, so random walks go from quorum to quorum. */
+  readonly decidesUnasked?: boolean;
   /** Whether a request may change its server's data. Some timed runs aim their faults at these. */
   readonly isWrite?: (message: AnyMessage) => boolean;
   /** Linearizable reads are promised, so a replaced leader is asked; see `read-probe/`. */

@@ -20,6 +20,8 @@ export interface Traits {
   readonly isCostlyToCopy?: boolean;
   /** See `Scope.hasOnlyCommands`. */
   readonly hasOnlyCommands?: boolean;
+  /** See `Scope.decidesUnasked`. */
+  readonly decidesUnasked?: boolean;
   /** The programs are checked as a Raft, so they report roles and terms. */
   readonly runsRaft?: boolean;
   /** The search chooses the length and the load of each run. */

@@ -71,6 +71,20 @@ export function weighted({ ends }: Enabled, weights: Weights, rng: Rng): number 
   return -1;
 }
 
+/** A step of an ordinary walk. It picks a class of weight 0 only when there is no other. */
+export function ordinaryChoice(enabled: Enabled, rng: Rng, weights = ordinaryWeights): number {
+  const choice = weighted(enabled, weights, rng);
+  return choice < 0 ? rng.below(enabled.count) : choice;
+}
+
+export function choicesIn({ ends }: Enabled, choiceClass: ChoiceClass): number[] {
+  const found: number[] = [];
+  const start = choiceClass === 0 ? 0 : (ends[choiceClass - 1] as number);
+  const end = ends[choiceClass] as number;
+  for (let choice = start; choice < end; choice++) found.push(choice);
+  return found;
+}
+
 /** 10^(-0.6), 10^(-0.4), …, 10^(0.6), in thousandths. */
 const SCALES: readonly number[] = [251, 398, 631, 1000, 1585, 2512, 3981];
 

@@ -12,7 +12,7 @@ import { Rng } from '../rng.ts';
 import type { Scope } from '../scope.ts';
 import { forever, type Runs, type SearchContext } from '../search-strategy.ts';
 import { endRun } from './end-run.ts';
-import { ordinaryWeights, weighted } from '../weights.ts';
+import { choicesIn, ordinaryChoice } from '../weights.ts';
 
 /** How many nodes a command reaches beyond a quorum. With -1, it is left half done. */
 const SURPLUS = [-1, 0, 0, 0, Infinity];
@@ -98,8 +98,7 @@ class CommandWalk implements Strategy {
   }
 
   private ordinaryStep(): number {
-    const choice = weighted(this.choices, ordinaryWeights, this.rng);
-    return choice < 0 ? this.rng.below(this.choices.count) : choice;
+    return ordinaryChoice(this.choices, this.rng);
   }
 
   /** On a FIFO link, the next message would bring a held one along. So it is lost instead. */
@@ -163,10 +162,7 @@ class CommandWalk implements Strategy {
   }
 
   private all(choiceClass: ChoiceClass): number[] {
-    const found: number[] = [];
-    const end = this.choices.ends[choiceClass] as number;
-    for (let choice = this.choices.startOf(choiceClass); choice < end; choice++) found.push(choice);
-    return found;
+    return choicesIn(this.choices, choiceClass);
   }
 
   private oneOf(items: readonly number[]): number | undefined {

@@ -11,11 +11,13 @@ import { ChoiceClass, EventKind, valueOf } from '../../engine/index.ts';
 import type { Enabled, Strategy } from '../../engine/index.ts';
 import { Rng } from '../rng.ts';
 import { untimedRuns, type SearchStrategy } from '../search-strategy.ts';
-import { ordinaryWeights, swarmWeights, weighted, weightsOf, type Weights } from '../weights.ts';
+import { ordinaryChoice, ordinaryWeights, swarmWeights, weighted, weightsOf } from '../weights.ts';
+import type { Weights } from '../weights.ts';
 import { commandWalks } from './command-walk.ts';
 import { endRun } from './end-run.ts';
+import { quorumWalks } from './quorum-walk.ts';
 
-/** Where walks go command by command, some stay ordinary. */
+/** Where walks go by command or by quorum, some stay ordinary. */
 const ORDINARY_ONE_IN = 8;
 
 export const randomWalk: SearchStrategy = {
@@ -24,12 +26,13 @@ export const randomWalk: SearchStrategy = {
     'Thomson, Donaldson and Betts, Concurrency testing using controlled schedulers, TOPC 2016',
   begin(context) {
     const ordinary = untimedRuns(context, (seed) => new RandomWalk(seed), endRun);
-    if (context.scope.hasOnlyCommands !== true) return ordinary;
-    const byCommand = commandWalks(context);
+    const { hasOnlyCommands, decidesUnasked } = context.scope;
+    if (hasOnlyCommands !== true && decidesUnasked !== true) return ordinary;
+    const special = hasOnlyCommands === true ? commandWalks(context) : quorumWalks(context);
     return {
       run(number, watch) {
         const isOrdinary = context.seedOf(number) % ORDINARY_ONE_IN === 0;
-        return (isOrdinary ? ordinary : byCommand).run(number, watch);
+        return (isOrdinary ? ordinary : special).run(number, watch);
       },
     };
   },
@@ -76,8 +79,7 @@ export class RandomWalk implements Strategy {
     if (restart >= 0) return restart;
     const deliveries = enabled.ends[ChoiceClass.deliver] as number;
     if (deliveries > 0 && rng.happens(this.newestPpm)) return deliveries - 1;
-    const choice = weighted(enabled, this.weights, rng);
-    return choice < 0 ? rng.below(enabled.count) : choice;
+    return ordinaryChoice(enabled, rng, this.weights);
   }
 
   /** The crash of a node with a pending write, or -1 if there is none or the budget is spent. */
