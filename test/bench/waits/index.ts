@@ -58,8 +58,8 @@ function timeRow(job: Job, { here, there }: Sides, count: number): Row {
   };
 }
 
-function secondsOf({ args, inRealTime }: Job, folder: string): number {
-  const { wallMs, cpuMs } = costOf(args, [0], folder);
+function secondsOf({ args, inRealTime, code = 0 }: Job, folder: string): number {
+  const { wallMs, cpuMs } = costOf(args, [code], folder);
   return (inRealTime ? wallMs : cpuMs) / 1000;
 }
 

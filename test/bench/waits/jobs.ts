@@ -16,11 +16,15 @@ export interface Job {
   /** A job that is run first, for its files. */
   readonly after?: Job;
   readonly pairs: number;
+  /** The exit code. Default: 0. */
+  readonly code?: number;
 }
 
 const SCHISM = join('node_modules/schism', BUILT);
 const SEARCH_RUNS = 300;
 const NODES = { raft: 3, 'multi-paxos': 3, pbft: 4 };
+const MAELSTROM = 'maelstrom test --bin nodes/raft.ts --nemesis partition --seed 1 --jobs 1';
+const MUTANT = 'mutants --protocol raft --only quorum-half --jobs 1';
 
 export const LONG_TRACE = 'out/long-1.msgpack';
 
@@ -31,6 +35,24 @@ export const LONG_RUN: Job = {
   goal: 2,
   pairs: 5,
 };
+
+/** A command at one size and at ten times that, as the jobs `NAME` and `NAME-10`. */
+function sized(
+  name: string,
+  size: number,
+  unit: string,
+  line: (size: number) => string,
+  code = 0,
+): Job[] {
+  return [1, 10].map((times) => ({
+    name: times === 1 ? name : `${name}-${times}`,
+    what: `${name}, ${times * size} ${unit}`,
+    args: line(times * size).split(' '),
+    goal: 1,
+    pairs: 3,
+    code,
+  }));
+}
 
 export const JOBS: readonly Job[] = [
   LONG_RUN,
@@ -64,20 +86,37 @@ export const JOBS: readonly Job[] = [
     goal: 1,
     pairs: 3,
   })),
+  ...sized('scenarios', 10, 'values', (values) => `scenarios.mjs ${values}`),
+  ...sized('try', 20, 'runs', (runs) => `${SCHISM} try /visits --seed 1 --runs ${runs}`),
+  ...sized('maelstrom', 10, 's', (seconds) => `${SCHISM} ${MAELSTROM} --time-limit ${seconds}`),
+  ...sized('wasm', 100, 'runs', (runs) => `${SCHISM} search wasm.yaml --jobs 1 --runs ${runs}`),
+  ...sized('doctor', 3, 's', (seconds) => `${SCHISM} doctor raft-${seconds}s.yaml`, 1),
+  ...sized('advise', 1, 'runs', (runs) => `${SCHISM} advise needs.yaml --simulate --runs ${runs}`),
+  ...sized('mutants', 1, 'seeds', (seeds) => `${SCHISM} ${MUTANT} --seeds ${seeds}`),
 ];
 
 /** The files come from this checkout, so that both sides get the same. */
 export function writeProject(folder: string, checkout: string): void {
   mkdirSync(join(folder, 'node_modules'), { recursive: true });
   symlinkSync(checkout, join(folder, 'node_modules/schism'));
-  symlinkSync(join(checkout, 'node_modules/fast-check'), join(folder, 'node_modules/fast-check'));
+  for (const name of ['fast-check', 'ioredis'])
+    symlinkSync(join(checkout, 'node_modules', name), join(folder, 'node_modules', name));
+  cpSync('test/maelstrom/nodes', join(folder, 'nodes'), { recursive: true });
+  cpSync('scenarios/compiled/backup.wasm', join(folder, 'backup.wasm'));
+  cpSync('scenarios/specification/consensus.yaml', join(folder, 'needs.yaml'));
+  writeFileSync(join(folder, 'package.json'), '{ "scripts": { "start": "node service.cjs" } }');
+  writeFileSync(join(folder, '.env'), 'REDIS_URL=redis://localhost:6379');
   cpSync('test/examples/consensus', join(folder, 'consensus'), { recursive: true });
   cpSync('scenarios/split-brain.yaml', join(folder, 'split-brain.yaml'));
-  cpSync(join(import.meta.dirname, 'property.mjs'), join(folder, 'property.mjs'));
+  for (const name of ['property.mjs', 'scenarios.mjs', 'service.cjs'])
+    cpSync(join(import.meta.dirname, name), join(folder, name));
   const write = (name: string, protocol: string, nodes: number, more: object = {}): void => {
     const scenario = { protocol, cluster_config: { nodes }, workload: { clients: 2 }, seed: 1 };
     writeFileSync(join(folder, `${name}.yaml`), JSON.stringify({ ...scenario, ...more }));
   };
+  const workload = { clients: 2, operations: 'register' };
+  write('wasm', './backup.wasm', 3, { workload, options: { mended: true } });
+  for (const duration of ['3s', '30s']) write(`raft-${duration}`, 'raft', 3, { duration });
   write('long', 'raft', 3, { duration: '300s' });
   for (const [protocol, nodes] of Object.entries(NODES)) write(protocol, protocol, nodes);
 }
