@@ -82,7 +82,7 @@ export const layers: readonly Layer[] = [
   { folder: 'sim/programs/machine', may: ['type sim/scenario', 'sim/engine'] },
   {
     folder: 'sim/programs/node',
-    may: sim('machine compose scenario engine io package'),
+    may: sim('machine compose scenario engine io package syntax'),
     packages: [
       '@stdlib',
       'acorn',

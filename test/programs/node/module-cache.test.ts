@@ -18,6 +18,18 @@ const FILES = {
   'settings.json': '{ "limit": 1 }',
   'node_modules/outer/index.js': "module.exports = { inner: require('./inner.js') };",
   'node_modules/outer/inner.js': 'module.exports = {};',
+  'node_modules/methods/index.js': `'use strict';
+class Open {
+  first() {}
+}
+for (const name of ['b', 'a', '1']) Open.prototype[name] = () => name;
+class Frozen {
+  static { Object.freeze(this.prototype); }
+}
+const text = \`
+class Quoted {}
+Quoted.prototype[0]\`;
+module.exports = [Reflect.ownKeys(Open.prototype), String(Open), Frozen.prototype[0], text];`,
   'node_modules/proxyquire/index.js': 'module.exports = () => {};',
   'node_modules/require-in-the-middle/index.js': `const { prototype } = require('module');
     const real = prototype.require;
@@ -79,8 +91,13 @@ const USES = `
   module.require = (name) => 'own ' + name;
   say(require('./leaf.cjs'));`;
 
-slow('the cache and its modules are as in Node', async () => {
-  const file = project.write('cjs', USES);
+const METHODS = "console.log(JSON.stringify(require('methods')));";
+
+slow.each([
+  ['the cache and its modules', USES],
+  ['the classes of a package that get computed methods', METHODS],
+])('%s are as in Node', async (_, code) => {
+  const file = project.write('cjs', code);
   const scenario = JSON.stringify({ programs: { one: { run: file } }, duration: '1s' });
   const { said } = await runFile(scenario, join(folder, 'test.yaml'), '1');
   const real = execFileSync(process.execPath, [file], { cwd: folder, encoding: 'utf8' });

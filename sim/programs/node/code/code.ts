@@ -21,6 +21,7 @@ import { callHasher } from './hash-thread.ts';
 import { listInputs } from './inputs.ts';
 import { packageOf, pathOf, placeOf, type Folders } from './located.ts';
 import { listObstacles } from './obstacles.ts';
+import { withOpenPrototypes } from './prototypes.ts';
 
 const standInsPath = fileURLToPath(new URL('../../stand-ins/', import.meta.url));
 /** Node treats a file without an extension, such as `bin/www`, as JavaScript. */
@@ -268,6 +269,7 @@ export class Code implements Sources {
       const code = source.isModern ? `"use strict";${text.code}` : text.code;
       const bundle = { ...text, code: withHiddenImports(code), file: place, folders };
       if (!SCRIPT.test(path)) return this.realm.compile(bundle);
+      if (source.package !== null) bundle.code = withOpenPrototypes(bundle.code);
       return this.realm.compile(instrument(bundle, path, this.sites, this.countsFunctions));
     };
     const source: Source & { isModern: boolean } = {

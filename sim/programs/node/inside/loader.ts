@@ -25,6 +25,7 @@ export function nameBuiltins(find: typeof builtin): void {
 }
 
 const namespaces = new WeakSet();
+const PASSING = [Symbol(), Symbol()];
 
 /** The module functions of one file. Converted code refers to this object as `__loader`. */
 export class Loader {
@@ -111,6 +112,11 @@ export class Loader {
   }
   isModern(exports: object): boolean {
     return namespaces.has(exports);
+  }
+  /** Deleting any property but the last makes a hash table of the prototype, until it is used. */
+  expectMethods({ prototype }: { readonly prototype: object }): void {
+    for (const key of PASSING) Reflect.defineProperty(prototype, key, { configurable: true });
+    for (const key of PASSING) Reflect.deleteProperty(prototype, key);
   }
   get power(): typeof power {
     return power;
