@@ -51,7 +51,6 @@ function besideFastCheck(
       measured: meanSeconds(ours) / meanSeconds(theirs),
       goal: { atMost: 3 },
       baseline: `fast-check: ${figure(meanSeconds(theirs))} s`,
-      limit: 'on three nodes, the search needs up to thousands of runs for two of the bugs',
     },
     {
       what: `${nodes} nodes: misses in ${ours.length} searches`,
