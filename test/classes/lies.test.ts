@@ -47,7 +47,12 @@ slow('a Byzantine node casts votes that a class only counts, and that replays', 
   expect((await cli(['replay', trace])).out).toContain('the same run');
 });
 
-slow('a class that counts voters passes, and no correct node is rebuilt', async () => {
+slow('a class that counts voters passes', async () => {
+  const { code, text } = await search(VOTERS, ATTACKED, FLAGS);
+  expect(code, text).toBe(0);
+});
+
+slow('a lie rebuilds no correct node', async () => {
   const replay = vi.spyOn(Inputs.prototype, 'replay');
   onTestFinished(() => replay.mockRestore());
   // A check of progress rebuilds the nodes in its copy, and so does the saving of a warning's run.

@@ -3,12 +3,14 @@ import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect } from 'vitest';
+import { timed } from '../../sim/engine/index.ts';
 import { subject } from '../../sim/frontends/property/index.ts';
 import type { Subject } from '../../sim/load/run/index.ts';
 import { searchOf } from '../../sim/pipeline/index.ts';
 import { attack } from '../../sim/search/attack/index.ts';
 import { libraryOf, type Library } from '../../sim/search/attack/library.ts';
 import { explore, only, SearchContext } from '../../sim/search/index.ts';
+import { checkUnderAttack } from '../../sim/search/strategies/byzantine-progress.ts';
 import { FLAWS } from '../bench/numbered-pbft/flaws.ts';
 import { applyEdit } from '../bench/whole-class/edited.ts';
 import { slow } from '../helpers/slow.ts';
@@ -47,6 +49,22 @@ for (const chain of ['tendermint', 'hotstuff'] as const) {
     expect(violatedIn(clusterOf(chain, true), 20)).toBeUndefined();
   });
 }
+
+slow(
+  'progress is checked during lies only if the rotation has enough correct leaders in a row',
+  () => {
+    const { makeWorld, scope } = searchOf(clusterOf('tendermint', true), { seed: '1' });
+    const context = new SearchContext(makeWorld, scope, '1');
+    const checkWith = (viewsPerDecision: number) =>
+      checkUnderAttack(context, 0, context.copy(0, timed), {
+        viewsPerDecision,
+        hasUnsigned: false,
+      });
+    expect(checkWith(1)).toMatchObject({ violation: null });
+    // Streamlet's first decision takes two views, but it needs five such leaders.
+    expect(checkWith(2)).toBeNull();
+  },
+);
 
 const BUGS: Record<string, [chain: Chain, needsLiar: boolean, find: string, replace: string]> = {
   'ignores its lock': ['tendermint', false, 'lockedRound <= validRound ||', 'true ||'],

@@ -155,6 +155,19 @@ test("the protocol's own lies replace its messages", () => {
   expect(heardOf2(world, 0).some(({ sequence }) => sequence === 4711)).toBe(true);
 });
 
+test("a protocol's own lie keeps a bad signature", () => {
+  const cluster = oathWorld({
+    seed: 'own lies',
+    behaviours: ['own'],
+    own: (message, { self }) => [
+      { ...message, sequence: 4711, signature: { signer: self, tag: 1 } } as typeof message,
+    ],
+  });
+  const { world } = play(cluster);
+  expect(oathState(world, 0).refused).toBeGreaterThan(0);
+  expect(heardOf2(world, 0).some(({ sequence }) => sequence === 4711)).toBe(false);
+});
+
 test('a lie cannot bring a signature that its owner has never made in this run', () => {
   const { world } = oathWorld({ seed: 'no such oath', behaviours: ['collude'] });
   run(world, { untilUs: 51_000, maxEvents: 1000 });

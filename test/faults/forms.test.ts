@@ -11,15 +11,19 @@ const LAYOUTS: Record<string, Layout> = {
   kind: (kind, fields) => ({ kind, ...fields }),
   'an unusual name': (t, fields) => ({ ...fields, t }),
   'a wrapped record': (what, fields) => ({ type: 'consensus', payload: { what, ...fields } }),
+  'a field beside the type': (t, fields) => ({ type: 'consensus', t, ...fields }),
   'a tuple': (kind, fields) => [kind, fields],
 };
 
 function fitsIn(layout: Layout, kinds: readonly [string, string] | readonly [number, number]) {
   const message = (...said: Parameters<Layout>) => envelopeOf(layout(...said) as Plain);
-  const forms = new Forms([
-    message(kinds[0], { view: 1, block: 'x=1' }),
-    message(kinds[1], { view: 1, digest: 'c0ffee' }),
-  ]);
+  const forms = new Forms(
+    [
+      message(kinds[0], { view: 1, block: 'x=1' }),
+      message(kinds[1], { view: 1, digest: 'c0ffee' }),
+    ],
+    true,
+  );
   return (...said: Parameters<Layout>): boolean => forms.fits(message(...said));
 }
 
@@ -31,13 +35,17 @@ test.each(Object.entries(LAYOUTS))('the kind is in %s', (_name, layout) => {
   expect(fits('Vote', { view: 'x', digest: 'c0ffee' })).toBe(false);
 });
 
-test.each(['type', 'kind', 'an unusual name'])('the kind is a number in %s', (name) => {
-  const fits = fitsIn(LAYOUTS[name] as Layout, [1, 2]);
-  expect([1, 2, 3].map((kind) => fits(kind, { view: 2, digest: 'c0ffee' }))).toEqual([
-    false,
-    true,
-    false,
-  ]);
+test.each(Object.entries(LAYOUTS))('the kind is a number or a code in %s', (_name, layout) => {
+  const vote = { view: 2, digest: 'c0ffee' };
+  const byNumber = fitsIn(layout, [1, 2]);
+  expect([1, 2, 3].map((kind) => byNumber(kind, vote))).toEqual([false, true, false]);
+  const byCode = fitsIn(layout, ['p1a', 'p1b']);
+  expect(['p1a', 'p1b', 'p1c'].map((kind) => byCode(kind, vote))).toEqual([false, true, false]);
+});
+
+test("a class's digest, request or large number may be new", () => {
+  const forms = new Forms([{ type: 'A', digest: '9a41b7c2', text: 'x=1', value: 10_001 }], true);
+  expect(forms.fits({ type: 'A', digest: '9a41b7c3', text: 'x=2', value: 10_002 })).toBe(true);
 });
 
 test('a certificate may hold a vote of another kind, and a value may be new', () => {

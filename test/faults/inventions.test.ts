@@ -161,6 +161,19 @@ test.each<[BehaviourName | keyof typeof SEARCHED, object, [object, number?][], u
   expect(texts(lies)).toEqual(texts(expected));
 });
 
+test("another node's signed message is passed on with the type of the truth", () => {
+  const { world } = oathWorld({ seed: 'lies', behaviours: [] });
+  const truth = { type: 'A', from: 'n2', ...vote('n2') };
+  const { memory } = adversaryOf(world);
+  memory.saw(SENDER, truth);
+  memory.saw(SENDER, { type: 'B', from: 'n2', ...vote('n2') } as Payload);
+  memory.saw(2, { type: 'B', from: 'n3', ...vote('n3') } as Payload);
+  const lies = everyOutcome((draw) =>
+    forge(new Forger(world, SENDER, draw), RECEIVER, truth, EDITS.retyped),
+  );
+  expect(lies).toEqual([{ instead: { type: 'A', from: 'n3', ...vote('n3') } }]);
+});
+
 test('a search also misdates, repeats and mixes the evidence of a message', () => {
   const { world } = oathWorld({ seed: 'lies', behaviours: [] });
   const proof = (type: string, signer: string, view = 2) => ({ type, view, ...vote(signer) });

@@ -13,7 +13,7 @@ import { adversary } from '../../sim/search/adversary/index.ts';
 import { Knowledge } from '../../sim/search/adversary/knowledge.ts';
 import { Library, LIBRARY_BYTES } from '../../sim/search/adversary/library.ts';
 import { Position } from '../../sim/search/adversary/position.ts';
-import { bytesOf } from '../../sim/search/adversary/size.ts';
+import { weightOfValue } from '../../sim/search/turns/weight.ts';
 import { Store, STORE_BYTES } from '../../sim/search/adversary/store.ts';
 import { attack, explore, only, SearchContext, SHARED_SEED } from '../../sim/search/index.ts';
 import { Origin } from '../../sim/search/light/index.ts';
@@ -110,7 +110,7 @@ test('the library and the store stay within their limits', () => {
 test('a cyclic value is too large', () => {
   const cycle: unknown[] = [];
   cycle.push(cycle, cycle);
-  expect(bytesOf(cycle, 1_000_000)).toBe(Infinity);
+  expect(weightOfValue(cycle, 1_000_000)).toBe(Infinity);
 });
 
 slow('large states count against the budget of a run', () => {

@@ -3,10 +3,10 @@ import { contentHash } from 'schism/engine';
 import { describe, expect, test } from 'vitest';
 import { signAs, timed, type Invariant, type Monitor } from '../../sim/engine/index.ts';
 import type { AnyMessage, Signature } from '../../sim/engine/index.ts';
-import { INVALID_TAG } from '../../sim/faults/index.ts';
+import { Forger, INVALID_TAG } from '../../sim/faults/index.ts';
 import { subject, type Subject } from '../../sim/load/run/index.ts';
 import { searchOf } from '../../sim/pipeline/index.ts';
-import { signedLie } from '../../sim/search/adversary/forgery.ts';
+import { triedLie } from '../../sim/search/adversary/forgery.ts';
 import { Knowledge } from '../../sim/search/adversary/knowledge.ts';
 import { Position } from '../../sim/search/adversary/position.ts';
 import { strategies, explore, only, SearchContext, SHARED_SEED } from '../../sim/search/index.ts';
@@ -75,8 +75,10 @@ describe('a lie', () => {
 
   function told(message: AnyMessage, start = origin): AnyMessage | undefined {
     const position = Position.initial(new Knowledge(start.world), start);
-    const draft = { from: 3, to: 0, message, flaw: 'invalid', mayBeSilent: true } as const;
-    return signedLie(position, draft)?.message;
+    const forger = new Forger(start.world, 3, () => 0);
+    forger.seen.add(message);
+    const draft = { forger, to: 0, message, flaw: 'invalid', mayBeSilent: true } as const;
+    return triedLie(position, draft)?.message;
   }
 
   test('gets the signature of its Byzantine sender', () => {

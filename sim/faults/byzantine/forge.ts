@@ -15,7 +15,7 @@ import { nested } from './flat.ts';
 import { formOf, type Forger } from './forger.ts';
 import { Forms } from './forms.ts';
 import type { Part } from './parts.ts';
-import { signedForReceiver } from './signing.ts';
+import { signed, signedWithKeys, type Signer } from './signing.ts';
 
 /** A random false version of a message for the actor `to`, or the same object if it has none. */
 export type Edit = (forger: Forger, truth: Part, to: number) => Part;
@@ -38,25 +38,31 @@ export const anyEdit: Edit = (forger, truth, to) =>
 
 /**
  * The edited message as it is sent. Null if it fits no true message, of this run or of `known`.
- * With `known: 'any'`, it is meant to be malformed.
+ * With `known: 'any'`, it is meant to be malformed. `to` is an actor of the forger's world, or else
+ * it says how the lie is tried on a receiver elsewhere.
  */
 export function lieOf(
   forger: Forger,
-  to: number,
+  to: number | Signer,
   edited: Part,
   known?: Forms | 'any',
 ): Plain | null {
-  const { world, adversary, node, seen } = forger;
-  const laidOut = (message: Part): Part => (world.protocol.isClass ? nested(message) : message);
-  const draft = laidOut(edited);
-  const fits = (said: typeof seen.said): boolean =>
-    new Forms(said.map(({ message }) => laidOut(message))).fits(draft);
+  const { world, node, seen } = forger;
+  const isClass = world.protocol.isClass === true;
+  const laidOut = (message: Part): Part => (isClass ? nested(message) : message);
   // Its author has chosen its form, and which signatures are valid.
-  if (definedLies.has(edited)) return draft as Plain;
-  const isKnown = known === 'any' || known?.fits(draft) === true;
+  if (definedLies.has(edited)) return laidOut(edited) as Plain;
+  const lie =
+    typeof to === 'number'
+      ? signedWithKeys(world, { from: node, to }, laidOut(edited))
+      : signed(world, to, edited);
+  if (lie === null || known === 'any' || known?.fits(lie) === true) return lie as Plain;
+  const fits = (said: typeof seen.said): boolean => {
+    const truths = said.map(({ message }) => laidOut(message));
+    return new Forms(truths, isClass).fits(lie);
+  };
   // Most lies fit the latest message of their type, which is far cheaper to read than all.
-  if (!isKnown && !fits(seen.ofType(edited).slice(-1)) && !fits(seen.said)) return null;
-  return signedForReceiver(world, adversary, { from: node, to }, draft) as Plain;
+  return fits(seen.ofType(edited).slice(-1)) || fits(seen.said) ? (lie as Plain) : null;
 }
 
 /** A lie about a message in flight. Null if the edit gives none. */

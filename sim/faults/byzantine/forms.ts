@@ -26,6 +26,9 @@ interface Item {
 }
 
 const WORD = /^(?:[A-Za-z_-]{3,}|[A-Z]+)$/;
+/** A class may wrap its messages, and name their kinds `2`, `p1a` or `bft.vote/v1`. */
+const CODE = /^(?!(?:.*\d){5})[\w.:/-]+$/;
+const NAMES_A_NODE = /(?:author|sender|signer|from|replica|node|proposer|voter)(?:_?id)?$/i;
 /** Each key of a table has a digit, as slots, nodes and digests do. So do a few fields. */
 const DATA_KEY = /\d/;
 /** The type of a class's message that names none in a usual field. Any field may then do so. */
@@ -35,8 +38,10 @@ export class Forms {
   private readonly places = new Map<string, Place>();
   /** By a field and its value: the layouts of the records of that kind, anywhere. */
   private readonly kinds = new Map<string, Layouts>();
+  private readonly ofClass: boolean;
 
-  constructor(messages: readonly Part[] = []) {
+  constructor(messages: readonly Part[] = [], ofClass = false) {
+    this.ofClass = ofClass;
     for (const message of messages) this.add(message);
   }
 
@@ -54,7 +59,7 @@ export class Forms {
       if (type === 'record') withLayout(place.layouts, fieldsOf(value as Part));
       if (type !== 'string' && type !== 'number') continue;
       const kind = `${name}=${String(value)}`;
-      if (!mayNameKind(item, message['type'])) place.isData = true;
+      if (!mayNameKind(item, message['type'], this.ofClass)) place.isData = true;
       else this.kinds.set(kind, withLayout(this.kinds.get(kind) ?? new Map(), beside));
     }
   }
@@ -73,9 +78,10 @@ export class Forms {
 }
 
 /** To take data for a kind only loses the lies with a new value. The opposite would accuse. */
-function mayNameKind({ name, value }: Item, type: unknown): boolean {
+function mayNameKind({ name, value }: Item, type: unknown, ofClass: boolean): boolean {
   if (typeof value === 'number' && isPosition(name)) return false;
   if (type === UNTYPED || name === '$body' || NAMES_A_TYPE.test(name)) return true;
+  if (ofClass && CODE.test(String(value)) && !NAMES_A_NODE.test(name)) return true;
   return typeof value === 'string' && (value === type || WORD.test(value));
 }
 

@@ -16,7 +16,7 @@ import { adversaryOf } from './adversary.ts';
 import { logForgery } from './forged.ts';
 import { delay, type ByzantineAdversary } from './state.ts';
 import { resigned, withoutGuessedTags } from './signatures.ts';
-import { signedForReceiver, slotsIn, type Signer } from './signing.ts';
+import { signedWithKeys, slotsIn, type Link } from './signing.ts';
 import { isAlterable, isSignature, typeOf, valueAt, withValue } from './structure.ts';
 
 /**
@@ -78,14 +78,8 @@ function makeUp(world: World, from: number, to: number, fault: LieFault): Perfor
   const adversary = adversaryOf(world);
   adversary.mark(from);
   const draft = saidInstead(world, adversary, { payload: fault.instead as Payload, from }, fault);
-  const link = { from, actor: to };
-  const said = opened(
-    world,
-    from,
-    world.protocol.isClass ? signed(world, adversary, link, draft) : draft,
-    fault,
-    null,
-  );
+  const lie = protocol.isClass ? signed(world, adversary, { from, actor: to }, draft) : draft;
+  const said = opened(world, from, lie, fault, null);
   const event = schedule.add(EventKind.message, now, to, from, said, '', '', eventIndex);
   return { done: { ...fault, as, told: wordsOf(world, event, said) }, undo: null };
 }
@@ -123,14 +117,14 @@ function signed(
   altered: Payload,
 ): Payload {
   const { memory, openSignatures } = adversary;
-  const signer: Signer = {
+  const link: Link = {
     from,
     to: actor,
     // A tag that the lie spells out itself stays as it is.
     isMeant: (one) => memory.signedBy(one) !== undefined || openSignatures?.has(one) === true,
-    onSigned: ({ signature, content }) => memory.signed(signature, content),
+    onSigned: (made, content) => memory.signed(made, content),
   };
-  return signedForReceiver(world, adversary, signer, altered as AnyMessage);
+  return signedWithKeys(world, link, altered as AnyMessage);
 }
 
 /** The lie as it is sent. `truth` is null if it is a further message. */

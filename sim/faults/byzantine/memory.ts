@@ -12,16 +12,8 @@ export interface Seen {
 }
 
 export class Memory {
-  private readonly byType: Map<string, readonly Seen[]>;
-  private readonly signatures: Map<string, Plain>;
-
-  constructor(
-    byType: ReadonlyMap<string, readonly Seen[]> = new Map(),
-    signatures: ReadonlyMap<string, Plain> = new Map(),
-  ) {
-    this.byType = new Map(byType);
-    this.signatures = new Map(signatures);
-  }
+  private byType = new Map<string, readonly Seen[]>();
+  private signatures = new Map<string, Plain>();
 
   saw(from: number, payload: Payload): void {
     const type = typeOf(payload);
@@ -51,7 +43,10 @@ export class Memory {
   }
 
   fork(): Memory {
-    return new Memory(this.byType, this.signatures);
+    const copy = new Memory();
+    copy.byType = new Map(this.byType);
+    copy.signatures = new Map(this.signatures);
+    return copy;
   }
 }
 

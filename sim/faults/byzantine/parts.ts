@@ -30,6 +30,11 @@ export function signatureOf(value: unknown): Signature | undefined {
   return Object.values(value).find(isSignature);
 }
 
+/** Whether it is a table whose keys are the signers of its values. */
+export function isBySigner(record: Part): boolean {
+  return Object.keys(record).every((key) => signatureOf(record[key])?.signer === key);
+}
+
 /** Whether a node has signed something in this value. */
 export function holdsSignature(value: unknown): boolean {
   if (typeof value !== 'object') return false;
@@ -50,7 +55,7 @@ function shapeOf(part: Part): string {
 }
 
 /** A whole message, and the node that has sent it. */
-interface Said {
+export interface Said {
   readonly message: Part;
   readonly by: string;
 }

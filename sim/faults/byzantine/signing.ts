@@ -1,12 +1,13 @@
 /** Signs a lie over whatever its receiver will verify. */
 import { isForkable, signAs } from '../../engine/index.ts';
-import type { AnyMessage, Signature, World } from '../../engine/index.ts';
+import type { AnyMessage, Plain, Signature, World } from '../../engine/index.ts';
+import { INVALID_TAG } from './signatures.ts';
 import type { ByzantineAdversary } from './state.ts';
 import { isSignature } from './structure.ts';
 import { receiverIn, Trial, type Check } from './trial.ts';
 
 /** A signature may cover other signatures. Each trial settles one level of them. */
-export const MOST_TRIALS = 4;
+const MOST_TRIALS = 4;
 
 /** A signature in a message that is being forged. */
 export interface Slot {
@@ -51,60 +52,77 @@ export function mutableCopy<T>(value: T): T {
   return copy as T;
 }
 
+/** A signature that the receiver would reject, and what it must cover. */
+export interface Need {
+  readonly slot: Slot;
+  readonly content: Plain;
+}
+
+/** The sender of a lie, with one receiver. */
 export interface Signer {
+  /** Null if the lie is of no use. */
+  readonly trialOf: (message: AnyMessage) => Trial | null;
+  /** Whether the sender can get the signature `made` for this place. */
+  readonly takes: (made: Signature, need: Need) => boolean;
+  /** Changes the places for which it has got none. False if it leaves them invalid. */
+  readonly standsIn?: (unmet: readonly Need[], slots: readonly Slot[]) => boolean;
+}
+
+/** The lie with each signature that the receiver checks and the sender can get. */
+export function signed<T extends object>(world: World, signer: Signer, lie: T): T | null {
+  let message = lie;
+  for (let trials = 0; trials < MOST_TRIALS; trials++) {
+    // The receiver may change or freeze what it gets.
+    const tried = mutableCopy(message);
+    const trial = signer.trialOf(tried as unknown as AnyMessage);
+    if (trial === null) return null;
+    const failed = trial.checks.filter((one) => !world.isSigned(one.signature, one.content));
+    if (failed.length === 0) break;
+    const copy = mutableCopy(message);
+    const [places, slots] = [slotsIn(tried), slotsIn(copy)];
+    const needs = failed.flatMap((check) => {
+      const slot = slots[placeOf(places, check)];
+      return slot === undefined ? [] : { slot, content: check.content };
+    });
+    const unmet = needs.filter((need) => {
+      const made = signAs(world, need.slot.signature.signer, need.content);
+      if (!signer.takes(made, need)) return true;
+      need.slot.signature.tag = made.tag;
+      return false;
+    });
+    if (signer.standsIn?.(unmet, slots) !== true && unmet.length === needs.length) break;
+    message = copy;
+  }
+  return message;
+}
+
+/** The link of a lie in a world of the engine, where its sender has only its keys. */
+export interface Link {
   readonly from: number;
   readonly to: number;
   /** Whether a signature whose key the sender has should be valid. Default: all. */
   readonly isMeant?: (signature: Signature) => boolean;
-  readonly onSigned?: (made: Check) => void;
+  readonly onSigned?: (made: Signature, content: Plain) => void;
 }
 
 /** Renews the sender's signatures that the receiver would reject. The same object if none. */
-export function signedForReceiver<T extends object>(
-  world: World,
-  adversary: ByzantineAdversary,
-  { from, to, isMeant = () => true, onSigned }: Signer,
-  lie: T,
-): T {
-  const { openSignatures } = adversary;
+export function signedWithKeys<T extends object>(world: World, link: Link, lie: T): T {
+  const { from, to, isMeant = () => true, onSigned } = link;
+  const adversary = world.adversary as ByzantineAdversary;
   const keys = adversary.keysOf(world, from);
-  const mayRenew = (one: Signature): boolean => keys.includes(one.signer) && isMeant(one);
-  if (openSignatures !== null) return openSignatures.signed(world, lie, mayRenew);
+  const mayRenew = (one: Signature): boolean =>
+    keys.includes(one.signer) && one.tag !== INVALID_TAG && isMeant(one);
+  if (adversary.openSignatures !== null)
+    return adversary.openSignatures.signed(world, lie, mayRenew);
   const receiver = receiverIn(world, to);
   if (receiver === null || !slotsIn(lie).some(({ signature }) => mayRenew(signature))) return lie;
-  const sender = world.nodeIds[from] as string;
-  let signed = lie;
-  for (let trials = 0; trials < MOST_TRIALS; trials++) {
-    // The receiver may freeze what it keeps, so it gets a copy of its own.
-    const tried = mutableCopy(signed);
-    const trial = new Trial(receiver, sender, tried as unknown as AnyMessage);
-    const { copy, failing } = failingIn(world, tried, trial);
-    const own = failing.filter(({ slot }) => mayRenew(slot.signature));
-    if (own.length === 0) break;
-    signed = copy;
-    for (const { slot, content } of own) {
-      slot.signature.tag = signAs(world, slot.signature.signer, content).tag;
-      onSigned?.({ signature: slot.signature, content });
-    }
-  }
-  return signed;
-}
-
-/** A check that has failed, and the place of its signature. */
-type Failing = Check & { readonly slot: Slot };
-
-/** The signatures that have failed in a trial of the message, in a copy that may be changed. */
-export function failingIn<T extends object>(
-  world: Pick<World, 'isSigned'>,
-  message: T,
-  { checks }: Trial,
-): { readonly copy: T; readonly slots: readonly Slot[]; readonly failing: readonly Failing[] } {
-  const tried = slotsIn(message);
-  const failed = checks.filter(
-    (check) => placeOf(tried, check) >= 0 && !world.isSigned(check.signature, check.content),
-  );
-  const copy = failed.length === 0 ? message : mutableCopy(message);
-  const slots = failed.length === 0 ? tried : slotsIn(copy);
-  const failing = failed.map((one) => ({ ...one, slot: slots[placeOf(tried, one)] as Slot }));
-  return { copy, slots, failing };
+  const signer: Signer = {
+    trialOf: (message) => new Trial(receiver, world.nodeIds[from] as string, message),
+    takes(made, { slot, content }) {
+      if (!mayRenew(slot.signature)) return false;
+      onSigned?.(made, content);
+      return true;
+    },
+  };
+  return signed(world, signer, lie) ?? lie;
 }

@@ -168,18 +168,12 @@ export class ByzantineAdversary implements Adversary {
   }
 
   fork(): ByzantineAdversary {
-    const copy = new ByzantineAdversary(this.config, this.propose);
-    copy.members = this.members;
-    copy.active = this.active;
-    copy.memory = this.memory.fork();
-    copy.openSignatures = this.openSignatures?.fork() ?? null;
-    copy.ledger = this.ledger.fork();
-    copy.doubtfulLie = this.doubtfulLie;
-    copy.lacks = this.lacks;
-    copy.signers = this.signers;
-    copy.labels = this.labels?.fork() ?? null;
-    copy.groups = this.groups;
-    return copy;
+    return Object.assign(new ByzantineAdversary(this.config, this.propose), this, {
+      memory: this.memory.fork(),
+      openSignatures: this.openSignatures?.fork() ?? null,
+      ledger: this.ledger.fork(),
+      labels: this.labels?.fork() ?? null,
+    });
   }
 }
 
@@ -187,14 +181,6 @@ export class ByzantineAdversary implements Adversary {
 export function delay(world: World, event: PendingEvent, byUs: number): PendingEvent {
   const { kind, at, actor, from, payload, name, key, cause } = event;
   world.schedule.remove(event);
-  return world.schedule.add(
-    kind,
-    Math.max(at, world.now) + byUs,
-    actor,
-    from,
-    payload,
-    name,
-    key,
-    cause,
-  );
+  const due = Math.max(at, world.now) + byUs;
+  return world.schedule.add(kind, due, actor, from, payload, name, key, cause);
 }

@@ -1,10 +1,10 @@
 /**
- * Gives a lie the best signatures that the Byzantine nodes can get: their own, and those that
- * correct nodes have sent in this attempt. A trial of the receiver says what each must cover.
+ * What a Byzantine node of a light world can sign: it has the keys of all such nodes, and the
+ * signatures that correct nodes have sent in this attempt.
  */
 import { signAs, type AnyMessage, type Plain } from '../../engine/index.ts';
-import { failingIn, INVALID_TAG, MOST_TRIALS, mutableCopy, slotsIn } from '../../faults/index.ts';
-import { Trial, type Receiver, type Slot } from '../../faults/index.ts';
+import { INVALID_TAG, lieOf, mutableCopy, slotsIn, Trial } from '../../faults/index.ts';
+import type { Forger, Need, Part, Receiver, Signer, Slot } from '../../faults/index.ts';
 import type { Position } from './position.ts';
 
 /**
@@ -15,62 +15,48 @@ import type { Position } from './position.ts';
 export const FLAWS = ['missing', 'missing', 'doubled', 'doubled', 'own-key', 'invalid'] as const;
 
 export interface Draft {
-  readonly from: number;
+  readonly forger: Forger;
   readonly to: number;
-  /** A copy that may be changed. */
-  readonly message: AnyMessage;
+  readonly message: Part;
   readonly flaw: (typeof FLAWS)[number];
   /** It is enough that the receiver notes the lie. */
   readonly mayBeSilent: boolean;
 }
 
-export interface SignedLie {
+export interface TriedLie {
   readonly message: AnyMessage;
   readonly trial: Trial;
 }
 
-/** Null unless the real receiver would react to the result. */
-export function signedLie(position: Position, draft: Draft): SignedLie | null {
-  const { world } = position;
-  let { message } = draft;
-  for (let trials = 0; trials < MOST_TRIALS; trials++) {
-    for (const { signature } of slotsIn(message)) {
-      if (!position.mayUse(signature)) signature.tag = INVALID_TAG;
-    }
-    const trial = effectiveTrial(position, draft, message);
-    if (trial === null) return null;
-    const { copy, slots, failing } = failingIn(world, message, trial);
-    if (failing.length === 0) return { message, trial };
-    message = copy;
-    const unmet = failing.flatMap(({ slot, content }) =>
-      fill(position, slot, slots, content) ? [] : slot,
-    );
-    if (draft.flaw === 'own-key') {
-      if (!unmet.every(({ signature }) => position.isOfNode(signature))) return null;
-      for (const { signature } of unmet) signature.signer = world.node(draft.from).id;
-    } else if (draft.flaw !== 'invalid') {
-      if (!unmet.every((slot) => leaveOut(slot, unmet, draft.flaw === 'doubled'))) return null;
-    } else if (unmet.length === failing.length) {
-      const strict = effectiveTrial(position, draft, message, world.isSigned);
-      return strict && { message, trial: strict };
-    }
+/** Null unless the real receiver would react to the lie. */
+export function triedLie(position: Position, draft: Draft): TriedLie | null {
+  const { world, knowledge } = position;
+  const edited = mutableCopy(draft.message);
+  for (const { signature } of slotsIn(edited)) {
+    if (!position.mayUse(signature)) signature.tag = INVALID_TAG;
   }
-  return null;
-}
-
-/** Gives a signature, and each mention of its signer in the same record, to another node. */
-export function rename({ signature, member, group }: Slot, signer: string): void {
-  const before = signature.signer;
-  for (const key in member) if (member[key] === before) member[key] = signer;
-  signature.signer = signer;
-  if (group === null || Array.isArray(group)) return;
-  Reflect.deleteProperty(group, before);
-  group[signer] = member;
+  let latest: Trial | null = null;
+  const signer: Signer = {
+    trialOf: (message) => (latest = effectiveTrial(position, draft, message)),
+    takes: (made) => position.mayUse(made),
+    standsIn(needs, slots) {
+      const unmet = needs.flatMap((need) => (findSigner(position, need, slots) ? [] : need.slot));
+      const flawed = unmet.filter((slot) => addFlaw(position, draft, slot, unmet));
+      return unmet.length < needs.length || flawed.length > 0;
+    },
+  };
+  const message = lieOf(draft.forger, signer, edited, knowledge.library.forms) as AnyMessage | null;
+  if (message === null) return null;
+  // So far, the receiver has taken every signature for valid.
+  const { checks } = latest as unknown as Trial;
+  const isValid = checks.every(({ signature, content }) => world.isSigned(signature, content));
+  const trial = isValid ? latest : effectiveTrial(position, draft, message, world.isSigned);
+  return trial && { message, trial };
 }
 
 function effectiveTrial(
   { world, knowledge }: Position,
-  { from, to, mayBeSilent }: Draft,
+  { forger, to, mayBeSilent }: Draft,
   message: AnyMessage,
   accepts?: Receiver['accepts'],
 ): Trial | null {
@@ -79,50 +65,53 @@ function effectiveTrial(
   if (state === null) return null;
   knowledge.steps++;
   const receiver = { protocol, nodes, id, state, nowMs: world.now / 1000, accepts };
-  const trial = new Trial(receiver, world.node(from).id, message);
+  const trial = new Trial(receiver, forger.self, message);
   return !trial.hasThrown && (mayBeSilent ? trial.isNoted : trial.hasReacted) ? trial : null;
 }
 
-/** Signs as the slot's signer, or else as one who is not yet in its group. False if none can. */
-function fill(position: Position, slot: Slot, slots: readonly Slot[], content: Plain): boolean {
+/** Signs as a node that is not yet in the slot's group. False if none can. */
+function findSigner(position: Position, { slot, content }: Need, slots: readonly Slot[]): boolean {
   const { world } = position.world.origin;
-  const { signature, group } = slot;
+  const { signature, member, group } = slot;
+  const before = signature.signer;
   const isFree = (id: string): boolean =>
     group === null
       ? position.liarIds.includes(id)
       : !slots.some((other) => other.group === group && other.signature.signer === id);
-  const others = position.isOfNode(signature) ? world.nodeIds.filter(isFree) : [];
-  for (const signer of [signature.signer, ...others]) {
-    const isNamed = slot.member !== signature && signer !== signature.signer;
-    const said = isNamed ? withName(content, signature.signer, signer) : content;
-    const wanted = signAs(world, signer, said);
-    if (!position.mayUse(wanted)) continue;
-    if (signer !== signature.signer) rename(slot, signer);
-    signature.tag = wanted.tag;
-    return true;
-  }
-  return false;
+  const made = world.nodeIds
+    .filter((id) => position.isOfNode(signature) && isFree(id))
+    .map((id) => signAs(world, id, member === signature ? content : withName(content, before, id)))
+    .find((one) => position.mayUse(one));
+  if (made === undefined) return false;
+  for (const key in member) if (member[key] === before) member[key] = made.signer;
+  Object.assign(signature, made);
+  if (group === null || Array.isArray(group)) return true;
+  Reflect.deleteProperty(group, before);
+  group[made.signer] = member;
+  return true;
 }
 
 /** Signed content often names its signer. The next trial shows whether this guess was right. */
 function withName(content: Plain, before: string, after: string): Plain {
   if (typeof content !== 'object' || content === null) return content;
-  const copy = (Array.isArray(content) ? content.slice() : { ...(content as object) }) as Record<
-    string,
-    Plain
-  >;
+  const copy = mutableCopy(content) as Record<string, Plain>;
   for (const key in copy) if (copy[key] === before) copy[key] = after;
   return copy;
 }
 
-/** Removes a member, or repeats a valid one in its place. False if it is in no group. */
-function leaveOut({ member, group }: Slot, unmet: readonly Slot[], doubles: boolean): boolean {
-  if (group === null) return false;
+/** False if the signature stays invalid. */
+function addFlaw(position: Position, draft: Draft, slot: Slot, unmet: readonly Slot[]): boolean {
+  const { signature, member, group } = slot;
+  if (draft.flaw === 'own-key' && position.isOfNode(signature)) {
+    signature.signer = draft.forger.self;
+    return true;
+  }
+  if (group === null || draft.flaw === 'own-key' || draft.flaw === 'invalid') return false;
   const members = group as Record<string, unknown>;
   const key = Object.keys(members).find((one) => members[one] === member);
   if (key === undefined) return true;
-  const valid = Object.values(members).find((one) => unmet.every((slot) => slot.member !== one));
-  if (doubles && valid !== undefined) members[key] = mutableCopy(valid);
+  const valid = Object.values(members).find((one) => unmet.every((other) => other.member !== one));
+  if (draft.flaw === 'doubled' && valid !== undefined) members[key] = mutableCopy(valid);
   else if (Array.isArray(group)) group.splice(Number(key), 1);
   else Reflect.deleteProperty(group, key);
   return true;

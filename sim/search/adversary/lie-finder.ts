@@ -2,10 +2,10 @@
  * Finds something for a Byzantine node to say: a true message of any attempt, edited and signed.
  */
 import { mix, mixString, type AnyMessage } from '../../engine/index.ts';
-import { anyEdit, EDITS, Forger, isSignature, mutableCopy } from '../../faults/index.ts';
+import { anyEdit, EDITS, Forger, signatureOf, signedAs } from '../../faults/index.ts';
 import { SeenParts, type Part } from '../../faults/index.ts';
 import type { Dice } from '../attack/dice.ts';
-import { FLAWS, rename, signedLie, type Draft, type SignedLie } from './forgery.ts';
+import { FLAWS, triedLie, type Draft, type TriedLie } from './forgery.ts';
 import type { Position } from './position.ts';
 
 /** The most drafts until one has an effect, and then in search of a rarer effect. */
@@ -48,11 +48,11 @@ const PERCENT = {
 const PATIENCE = { first: 4, hit: 8, floor: 32 };
 const MOST_TALLIES = 50_000;
 
-type Fields = Record<string, unknown>;
 type Source = (typeof SOURCES)[number] | 'truth';
 
 /** The sender and receiver of a lie. */
-interface Target extends Pick<Draft, 'from' | 'to' | 'mayBeSilent'> {
+interface Target extends Pick<Draft, 'to' | 'mayBeSilent'> {
+  readonly from: number;
   readonly position: Position;
   /** That of the receiver. */
   readonly epoch: number;
@@ -95,16 +95,12 @@ export class LieFinder {
     position.lie(first, to, lie);
     for (const from of world.origin.liars) {
       if (from === first || world.isOver) continue;
-      const message = mutableCopy(lie);
-      const member = message as unknown as Fields;
-      const signature = Object.values(member).find(isSignature) ?? {
-        signer: world.node(first).id,
-        tag: 0,
-      };
-      if (!position.isOfNode(signature)) continue;
-      rename({ signature, member, group: null }, world.node(from).id);
-      const signed = signedLie(position, { from, to, message, flaw: 'missing', mayBeSilent: true });
-      if (signed !== null) position.lie(from, to, signed.message);
+      const forger = forgerOf(position, from, lie);
+      const author = authorOf(position, lie as Part, world.node(first).id);
+      if (author === undefined) continue;
+      const message = signedAs(forger, lie as Part, author);
+      const tried = triedLie(position, { forger, to, message, flaw: 'missing', mayBeSilent: true });
+      if (tried !== null) position.lie(from, to, tried.message);
     }
   }
 
@@ -173,18 +169,17 @@ function count(tally: Tally, isHit: boolean): void {
 
 function lieFrom(target: Target, model: AnyMessage, edits: number): Lie | null {
   const { position, from, to, mayBeSilent } = target;
-  const { dice, library } = position.knowledge;
-  const message = draftOf(target, model, edits);
-  const signed = signedLie(position, { from, to, message, flaw: dice.oneOf(FLAWS), mayBeSilent });
-  if (signed === null) return null;
-  if (edits > 0 && !library.forms.fits(signed.message)) return null;
-  return { message: signed.message, effect: effectOf(target, signed) };
+  const message = draftOf(target, model as Part, edits);
+  const flaw = position.knowledge.dice.oneOf(FLAWS);
+  const forger = forgerOf(position, from, model);
+  const tried = triedLie(position, { forger, to, message, flaw, mayBeSilent });
+  return tried && { message: tried.message, effect: effectOf(target, tried) };
 }
 
 /**
  * A hash of what the receiver assigns, and of how the lie and its answer depart from its values.
  */
-function effectOf({ position, to }: Target, { message, trial }: SignedLie): number {
+function effectOf({ position, to }: Target, { message, trial }: TriedLie): number {
   const { world, knowledge } = position;
   const state = world.node(to).state ?? {};
   const [answer] = trial.sent;
@@ -208,32 +203,33 @@ function modelFrom({ position, from, to, epoch }: Target, source: Source): AnyMe
   return ofThisAttempt(position, PERCENT.recentDraft);
 }
 
-function draftOf(
-  { position, from, to, epoch }: Target,
-  model: AnyMessage,
-  edits: number,
-): AnyMessage {
-  const { world } = position;
+function draftOf({ position, from, to, epoch }: Target, model: Part, edits: number): Part {
   const { dice } = position.knowledge;
-  const member = mutableCopy(model) as unknown as Fields;
-  for (const key in member) {
-    const signature = member[key];
-    if (!isSignature(signature) || !position.isOfNode(signature)) continue;
-    if (dice.percent(PERCENT.relay)) continue;
-    rename({ signature, member, group: null }, world.node(from).id);
-  }
-  let draft: Part = member;
+  const author = authorOf(position, model);
+  const isRelayed = author === undefined || dice.percent(PERCENT.relay);
+  let draft = isRelayed ? model : signedAs(forgerOf(position, from), model, author);
   for (let left = edits; left > 0; left--) {
     const donor = dice.percent(PERCENT.libraryDonor)
-      ? ofAnyAttempt(position, dice.below(world.nodes.length), epoch)
+      ? ofAnyAttempt(position, dice.below(position.world.nodes.length), epoch)
       : ofThisAttempt(position, PERCENT.recentDonor);
-    const seen = new SeenParts();
-    if (donor !== undefined) seen.add(donor);
-    const forger = new Forger(world.origin.world, from, (bound) => dice.below(bound), seen);
-    const isGeneral = dice.percent(PERCENT.anyEdit);
-    draft = isGeneral ? mutableCopy(anyEdit(forger, draft, to)) : EDITS.splice(forger, draft);
+    const edit = dice.percent(PERCENT.anyEdit) ? anyEdit : EDITS.splice;
+    draft = edit(forgerOf(position, from, donor), draft, to);
   }
-  return draft as unknown as AnyMessage;
+  return draft;
+}
+
+/** It has seen only one message, so that an edit takes from that. */
+function forgerOf({ world, knowledge }: Position, node: number, donor?: AnyMessage): Forger {
+  const seen = new SeenParts();
+  if (donor !== undefined) seen.add(donor);
+  return new Forger(world.origin.world, node, (bound) => knowledge.dice.below(bound), seen);
+}
+
+/** The node that has signed a message. Undefined if a client has. */
+function authorOf(position: Position, message: Part, ifUnsigned?: string): string | undefined {
+  const signature = signatureOf(message);
+  if (signature === undefined) return ifUnsigned;
+  return position.isOfNode(signature) ? signature.signer : undefined;
 }
 
 function ofAnyAttempt(

@@ -3,14 +3,16 @@ import { mix, mixString } from '../../engine/index.ts';
 import type { AnyMessage, Observation, PendingEvent, Signature } from '../../engine/index.ts';
 import { slotsIn } from '../../faults/index.ts';
 import { LightWorld, type Envelope, type Origin, type Timer } from '../light/index.ts';
+import { weightOfValue } from '../turns/weight.ts';
 import { assignments, type Knowledge } from './knowledge.ts';
-import { bytesOf, OBJECT_BYTES } from './size.ts';
 
 /** An attempt ends when its messages or its states exceed this size. */
 const MOST_BYTES = 2_000_000;
-/** What a light world takes for each node, apart from its state, and for each step of its plan. */
+/** Estimates of memory, by which the adversary bounds all that it keeps. */
+const VALUE_BYTES = 20;
+const OBJECT_BYTES = 48;
+/** What a light world takes for each node, apart from its state. */
 const NODE_BYTES = 1000;
-const STEP_BYTES = OBJECT_BYTES;
 /** Clients need a world of the engine. */
 const CLIENTS_BYTES = 30_000;
 
@@ -89,7 +91,7 @@ export class Position {
   /** The memory that a fork would hold on to. A position that is too large is abandoned. */
   measure(): number {
     const { nodes, length } = this.world;
-    let bytes = this.historyBytes + length * STEP_BYTES;
+    let bytes = this.historyBytes + length * OBJECT_BYTES;
     if (this.world.clients !== null) bytes += CLIENTS_BYTES;
     // The disk holds a second copy of some of the state.
     for (const { state } of nodes) bytes += NODE_BYTES + 2 * this.read(state);
@@ -293,7 +295,7 @@ export class Position {
   }
 
   private read(value: unknown): number {
-    const bytes = bytesOf(value, MOST_BYTES);
+    const bytes = VALUE_BYTES * weightOfValue(value, MOST_BYTES / VALUE_BYTES);
     this.knowledge.bytesRead += Math.min(bytes, MOST_BYTES);
     if (bytes === Infinity) this.world.abandon();
     return bytes;

@@ -75,10 +75,10 @@ export class BorrowedLies extends ScriptedLies {
     for (const event of open) this.isAnswered(() => this.precede(event, lies));
   }
 
-  /** The leader of a chain votes too. Its true vote must not arrive before the one that backs. */
+  /** A leader may vote too. Its true vote must not arrive before the one that backs. */
   protected joinEarly(truth: Part): void {
     const { fresh, world } = this.driver;
-    if (!this.library.isChain || !this.hasMisled || !this.isVote(truth)) return;
+    if (!this.hasMisled || !this.isVote(truth)) return;
     const isAlike = ({ from, payload }: PendingEvent): boolean =>
       !world.isByzantine(from) && (payload as Part)['type'] === truth['type'];
     for (const event of fresh.filter(isAlike)) this.forestall(event);
@@ -112,8 +112,7 @@ export class BorrowedLies extends ScriptedLies {
     const { driver, library, script } = this;
     const rivals = this.rivalsBy(from);
     const lies = [...rivals.of(truth), ...rivals.ofType(library.phases[0], truth)];
-    const copies = new Map(open.map((event) => [event.actor, event]));
-    this.tryOn([...copies.keys()], (to) => this.precede(copies.get(to) as PendingEvent, lies));
+    this.tryBefore(open, lies);
     // The correct nodes then have no vote of this view, so a forged one later outranks all theirs.
     const mayWithhold = hasEvidence(truth) && script.viewsAfterAttacker === 1;
     if (!mayWithhold || !driver.percent(BORROWED_LIES.withheld)) return;
@@ -167,6 +166,11 @@ export class BorrowedLies extends ScriptedLies {
       .toSorted((a, b) => driver.decidedBy(a) - driver.decidedBy(b));
     if (first === undefined || !this.isAnswered(() => lieTo(first))) return;
     for (const node of others) this.isAnswered(() => lieTo(node));
+  }
+
+  protected tryBefore(open: Copies, lies: readonly Part[]): void {
+    const copies = new Map(open.map((event) => [event.actor, event]));
+    this.tryOn([...copies.keys()], (to) => this.precede(copies.get(to) as PendingEvent, lies));
   }
 
   /** Tells the lies, and returns whether a node has sent anything for them. */

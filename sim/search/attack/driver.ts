@@ -1,8 +1,9 @@
 /** Performs the events of an attack, and sorts the messages that they send. */
-import { leftOf, byAge, EventKind, mayHappen, overdueBefore, timed } from '../../engine/index.ts';
+import { leftOf, EventKind, mayHappen, overdueBefore, timed } from '../../engine/index.ts';
 import type { FaultAction, PendingEvent, Strategy, World } from '../../engine/index.ts';
 import { flattened, SeenParts, type Forms, type Part } from '../../faults/index.ts';
 import { passesLastEpoch } from '../last-epoch.ts';
+import { pendingIn } from '../light/index.ts';
 import { observationOf } from '../observation.ts';
 import { Dice } from './dice.ts';
 
@@ -22,12 +23,6 @@ interface BriefWait extends Pick<PendingEvent, 'actor' | 'name' | 'key'> {
   readonly depth: number;
 }
 
-/** A message that a class has sent, in its flat layout. */
-export interface Truth {
-  readonly from: number;
-  readonly message: Part;
-}
-
 export class Driver extends Dice {
   readonly world: World;
   /** Messages and requests that have been neither delivered nor held back, oldest first. */
@@ -37,9 +32,9 @@ export class Driver extends Dice {
   lastMessage: PendingEvent['payload'] = null;
   lastReceiver = -1;
   onMessage: ((event: PendingEvent) => void) | null = null;
-  /** What a class has sent, oldest first. A broadcast is one entry, and a lie is none. */
-  readonly truths: Truth[] = [];
   readonly seen = new SeenParts();
+  /** What a class has sent, flat and oldest first. A broadcast is one entry, and a lie is none. */
+  readonly truths = this.seen.said;
   /** The type of the proposals that a leader sends from a timer, if it does. */
   timedProposal: unknown = null;
   /** The forms of the messages that a class has sent in other runs. */
@@ -89,15 +84,11 @@ export class Driver extends Dice {
   private noteMessage(event: PendingEvent): void {
     this.onMessage?.(event);
     if (this.lie !== null || this.world.protocol.isClass !== true) return;
-    const message = flattened(event.payload as Part);
-    if (message !== this.truths.at(-1)?.message) this.truths.push({ from: event.from, message });
-    this.seen.add(message, this.world.nodeIds[event.from]);
+    this.seen.add(flattened(event.payload as Part), this.world.nodeIds[event.from]);
   }
 
   pending(isMeant: (event: PendingEvent) => boolean): PendingEvent[] {
-    const found: PendingEvent[] = [];
-    this.world.schedule.each((event) => void (isMeant(event) && found.push(event)));
-    return found.sort(byAge);
+    return pendingIn(this.world, isMeant);
   }
 
   /** The armed timers of a node or client, earliest first. */

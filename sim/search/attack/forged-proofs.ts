@@ -5,7 +5,8 @@
  */
 import { EventKind, type PendingEvent } from '../../engine/index.ts';
 import { asOwn, claimIn, flattened, inPlaceOf, kindOf } from '../../faults/index.ts';
-import { valueIn, withCertificate, withOneMismatch } from '../../faults/index.ts';
+import { nestingOf, valueIn, withCertificate } from '../../faults/index.ts';
+import { withOneMismatch, withOwnClaim } from '../../faults/index.ts';
 import { Proofs, type Certificate, type Part, type Proof } from '../../faults/index.ts';
 import { BorrowedLies } from './borrowed-lies.ts';
 import { FORGED_PROOFS } from './odds.ts';
@@ -21,14 +22,10 @@ export class ForgedProofs extends BorrowedLies {
     );
     if (certificate === undefined || !driver.percent(FORGED_PROOFS.unasked)) return;
     const attacker = driver.oneOf(this.nodes);
-    const { example } = certificate;
     const latest = driver.truths.findLast(({ message }) => message['type'] === library.phases[0]);
-    const model = asOwn(this.forgerOf(attacker), example);
-    const lies = this.forgeries(
-      attacker,
-      inPlaceOf(model, latest?.message ?? {}),
-      certificate,
-    ).false;
+    const own = asOwn(this.forgerOf(attacker), certificate.example);
+    const model = inPlaceOf(own, latest?.message ?? {});
+    const lies = this.forgeries(attacker, model, certificate).false;
     for (const lie of lies) borrowedLies.add(lie);
     this.tryOn(this.audience, (to) => this.invent(attacker, to, lies));
   }
@@ -42,22 +39,20 @@ export class ForgedProofs extends BorrowedLies {
   protected override lieAbout(truth: Part, _heard: unknown, open: readonly PendingEvent[]): void {
     const { driver, library } = this;
     const from = open[0]?.from;
-    const certificate = driver.oneOf(
-      library.certificates.filter((one) => one.kind === kindOf(truth)),
-    );
+    const certificates = library.certificates.filter((one) => one.kind === kindOf(truth));
     this.joinEarly(truth);
-    if (from === undefined || certificate === undefined) return;
+    if (from === undefined || certificates.length === 0) return;
     const isPhase = library.phases.includes(truth['type']);
     if (!isPhase && !driver.percent(FORGED_PROOFS.besidePhases)) return;
-    const lies = this.forgeries(from, truth, certificate);
-    const isIncomplete = valueIn(truth, certificate.path) === undefined;
-    for (const lie of isIncomplete ? [...lies.false, ...lies.stale] : []) borrowedLies.add(lie);
-    const copies = new Map(open.map((event) => [event.actor, event]));
-    this.tryOn([...copies.keys()], (to) =>
-      this.precede(copies.get(to) as PendingEvent, lies.false),
-    );
+    const stale = driver.inAnyOrder(certificates).flatMap((certificate) => {
+      const lies = this.forgeries(from, truth, certificate);
+      const isIncomplete = valueIn(truth, certificate.path) === undefined;
+      for (const lie of isIncomplete ? [...lies.false, ...lies.stale] : []) borrowedLies.add(lie);
+      this.tryBefore(open, lies.false);
+      return lies.stale;
+    });
     if (!isPhase || !driver.percent(FORGED_PROOFS.stale)) return;
-    for (const event of open) this.isAnswered(() => this.precede(event, lies.stale));
+    for (const event of open) this.isAnswered(() => this.precede(event, stale));
   }
 
   /** Versions of `model` for a few claims. A true proof would end the trial, so it is apart. */
@@ -73,18 +68,28 @@ export class ForgedProofs extends BorrowedLies {
     const truths = driver.truths
       .map(({ message }) => message)
       .filter((message) => placeIn(message, library.placeNames) !== place);
-    const proofs = new Proofs(certificate, this.forgerOf(attacker), library.quorum, truths);
+    const forger = this.forgerOf(attacker);
+    const nesting = nestingOf(certificate, library.certificates);
+    const proofs = new Proofs(nesting?.member ?? certificate, forger, library.quorum, truths);
     const isPlace = ({ path }: { readonly path: readonly string[] }): boolean =>
       isPhase && library.placeNames.some((name) => placeField(model, name) === path.join());
     const fixed = claimIn(model, {
       ...certificate,
       bindings: certificate.bindings.filter(isPlace),
     });
-    const said = ({ claim, items }: Proof): Part =>
-      withCertificate(model, certificate, claim, items);
-    const drawn = Array.from({ length: FORGED_PROOFS.claims }, () => proofs.draw(model, fixed));
+    const told = claimIn(model, certificate);
+    const said = ({ claim, items, isBorrowed }: Proof): Part[] => {
+      const message = withCertificate(model, certificate, { ...told, ...claim }, items);
+      const lies = nesting ? withOwnClaim(forger.self, message, nesting, claim) : [message];
+      for (const lie of isBorrowed === true ? lies : []) borrowedLies.add(lie);
+      return lies;
+    };
+    const borrowed = library.messages.map(({ message }) => message);
+    const drawn = Array.from({ length: FORGED_PROOFS.claims }, () =>
+      proofs.draw(told, fixed, borrowed),
+    );
     const stale = proofs.stale(fixed);
     const mismatched = stale.flatMap(({ claim }) => withOneMismatch(model, certificate, claim));
-    return { false: [...mismatched, ...drawn.flat().map(said)], stale: stale.map(said) };
+    return { false: [...mismatched, ...drawn.flat().flatMap(said)], stale: stale.flatMap(said) };
   }
 }

@@ -88,7 +88,7 @@ class Collector {
   private readonly context: SearchContext;
   private readonly profile: Profile;
   private readonly messages = new Map<number, Borrowed>();
-  private readonly forms = new Forms();
+  private readonly forms = new Forms([], true);
   private runs = 0;
   private hasUnsigned = false;
   private hasChangedView = false;

@@ -207,7 +207,7 @@ export type KindOfCut =
 /** The draws of timed views: probabilities in percent, counts, and lists with one entry drawn. */
 export const TIMED = {
   /** The runs that have timed views, for a chain and for another class that proposes by a timer. */
-  share: { chain: 95, timedProposal: 30 },
+  share: { chain: 95, timedProposal: 50 },
   /** A run draws a list, and each view one entry of it. Nodes that vote to leave need a quorum. */
   cuts: {
     votes: [
@@ -221,8 +221,8 @@ export const TIMED = {
       ['none', 'none', 'lone leader', 'lost phase', 'one leaves', 'bare quorums'],
     ],
   },
-  /** Or one node decides alone, and no leader is heard but one that may ignore the locks. */
-  loneDecision: { votes: 40, timeouts: 0 },
+  /** Or one node decides in one view, and no leader is heard but one that may ignore the locks. */
+  loneDecision: 40,
   /** Or the first view leaves votes for a value that no one locks, as material for later lies. */
   hiddenQuorum: { votes: 50, timeouts: 15 },
   /** Each node has requests of its own, or the next leader would propose the same value again. */

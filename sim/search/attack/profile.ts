@@ -1,13 +1,13 @@
 /** How a class decides and changes its view, as a few runs without lies show it. */
 import type { World } from '../../engine/index.ts';
 import { isPart, isSignature, ownName, positionsOf, signatureOf } from '../../faults/index.ts';
-import type { Part } from '../../faults/index.ts';
+import type { Part, Said } from '../../faults/index.ts';
 import { decisionsIn } from '../calm.ts';
 import { observationOf } from '../observation.ts';
 import { stretchOf } from '../run-length.ts';
 import type { SearchContext } from '../search-strategy.ts';
 import { Dice } from './dice.ts';
-import { Driver, planned, type Truth } from './driver.ts';
+import { Driver, planned } from './driver.ts';
 import { Stage } from './stage.ts';
 
 export interface Profile {
@@ -116,8 +116,8 @@ function decideInTime(driver: Driver, stage: Stage): Decision {
   passTime(driver, stage);
   const stating = truths.filter((one) => isPlaced(one) && hasContent(world, one.message));
   const signed = stating.filter(({ message }) => signatureOf(message) !== undefined);
-  const isOfOneNode = ({ from, message }: Truth): boolean =>
-    stating.every((one) => one.from === from || !isAlike(one.message, message));
+  const isOfOneNode = ({ by, message }: Said): boolean =>
+    stating.every((one) => one.by === by || !isAlike(one.message, message));
   const proposal = stating.find(isOfOneNode);
   if (proposal === undefined) return decisionOf([], stage.isOver(), false);
   const later = stating.slice(stating.indexOf(proposal) + 1);
@@ -125,7 +125,7 @@ function decideInTime(driver: Driver, stage: Stage): Decision {
   return decisionOf([proposal, ...votes], stage.isOver(), latestView(world) > view);
 }
 
-function decisionOf(sent: readonly Truth[], isDecided: boolean, movesView: boolean): Decision {
+function decisionOf(sent: readonly Said[], isDecided: boolean, movesView: boolean): Decision {
   const messages = sent.map(({ message }) => message);
   const phases = [...new Set(messages.map((message) => message['type']))];
   const names = new Set(positionsOf(messages[0] ?? {}).map(([name]) => ownName(name)));
@@ -143,13 +143,13 @@ function leaveInTime(
   [proposal, ...votes]: readonly unknown[],
 ): Pick<Profile, 'changesView' | 'votesToLeave'> {
   const { world, truths } = driver;
-  const [leader, view] = [stage.leader(), latestView(world)];
+  const [leader, view] = [world.nodeIds[stage.leader()], latestView(world)];
   stage.isOver = () => latestView(world) > view;
   stage.cuts = ({ payload }) => (payload as Part)['type'] === proposal;
   passTime(driver, stage);
-  const proposer = truths.find(({ message }) => message['type'] === proposal)?.from ?? leader;
-  const isVote = ({ from, message }: Truth): boolean =>
-    from !== proposer && votes.includes(message['type']);
+  const proposer = truths.find(({ message }) => message['type'] === proposal)?.by ?? leader;
+  const isVote = ({ by, message }: Said): boolean =>
+    by !== proposer && votes.includes(message['type']);
   return { changesView: stage.isOver(), votesToLeave: truths.some(isVote) };
 }
 
@@ -176,7 +176,7 @@ export function latestView(world: World): number {
   return Math.max(...world.nodes.map(({ index }) => observationOf(world, index)?.epoch ?? 0));
 }
 
-function isPlaced({ message }: Truth): boolean {
+function isPlaced({ message }: Said): boolean {
   return positionsOf(message).length > 0;
 }
 

@@ -36,8 +36,9 @@ export function mayBeScripted({ scope }: SearchContext, { world, hasLyingClass }
   return hasLyingClass && isNew && scope.lies > 0;
 }
 
-function drawKind(driver: Driver, { hasUnsigned, certificates, isChain }: Library): KindOfLies {
-  const sort = isChain ? 'chain' : 'other';
+function drawKind(driver: Driver, library: Library): KindOfLies {
+  const { hasUnsigned, certificates, isChain, proposesFromTimer } = library;
+  const sort = isChain || proposesFromTimer ? 'chain' : 'other';
   if (driver.percent(SCRIPT.far)) return 'far';
   if (hasUnsigned && driver.percent(SCRIPT.unsigned[sort])) return 'unsigned';
   if (certificates.length > 0 && driver.percent(SCRIPT.forged[sort])) return 'forged';

@@ -85,13 +85,13 @@ export function drawPlan(driver: Driver, profile: Profile, isLong: boolean): Tim
   const decisions = driver.oneOf(TIMED.earlierDecisions) + (isLong ? TIMED.ofLongRun : 0);
   // Each node leads a rough view, and so does each attacker.
   const length = driver.world.nodes.length + driver.below(2 * depth + 1);
-  const afterDecision = (view: number): KindOfCut =>
-    view === 0 ? 'lone decision' : 'unheard leader';
-  const isLone = driver.percent(TIMED.loneDecision[leaves]);
-  const isHidden = driver.hasLyingClass && driver.percent(TIMED.hiddenQuorum[leaves]);
-  const usual = (view: number): KindOfCut =>
-    isHidden && view === 0 ? 'hidden quorum' : driver.oneOf(cuts);
-  const cutOf = isLone ? afterDecision : usual;
+  const isLone = depth === 1 && driver.percent(TIMED.loneDecision);
+  const isHidden =
+    driver.hasLyingClass && driver.percent(TIMED.hiddenQuorum[isLone ? 'votes' : leaves]);
+  const first: KindOfCut[] = isHidden ? ['hidden quorum'] : [];
+  if (isLone) first.push('lone decision');
+  const cutOf = (view: number): KindOfCut =>
+    first[view] ?? (isLone ? 'unheard leader' : driver.oneOf(cuts));
   return {
     seed: driver.below(1 << 30),
     calmBefore: decisions === 0 ? 0 : depth + decisions - 1,
@@ -175,12 +175,13 @@ class TimedViews {
   private hasNewView(): boolean {
     const { driver, plan, views, stage } = this;
     const { context, profile } = this.cast;
-    for (const { from, message } of driver.truths.slice(this.read)) {
+    for (const { by, message } of driver.truths.slice(this.read)) {
       const place = placeIn(message, profile.placeNames);
       if (!profile.phases.includes(message['type']) || views.has(place)) continue;
       const kind = plan.rough[views.size - plan.calmBefore] ?? 'none';
       const dice = new Dice(plan.seed + views.size + 1);
-      const facts = { dice, nodes: stage.side, quorum: context.quorum, first: from };
+      const first = driver.world.nodeIds.indexOf(by);
+      const facts = { dice, nodes: stage.side, quorum: context.quorum, first };
       views.set(place, CUTS[kind]({ ...facts, ...this.roles, phases: profile.phases.length }));
     }
     this.read = driver.truths.length;
@@ -191,7 +192,7 @@ class TimedViews {
     const { driver, plan, stage, dice } = this;
     const isRough = plan.rough[index - plan.calmBefore] !== undefined;
     this.timeouts = 0;
-    this.hidesDecisions = isRough && plan.rough[0] === 'lone decision';
+    this.hidesDecisions = isRough && plan.rough.includes('lone decision');
     if (index >= plan.calmBefore) {
       const { leaves = -1 } = [...this.views.values()][index - 1] ?? {};
       const staysAway = isRough && index > plan.calmBefore && dice.percent(TIMED.staysAway);

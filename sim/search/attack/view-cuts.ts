@@ -72,10 +72,11 @@ function bareQuorums({ dice, nodes, quorum, phases, first }: ViewFacts): ViewCut
 
 /** The outsiders miss the proposal. The others lock it, but only one hears their last votes. */
 function loneDecision(facts: ViewFacts): ViewCut {
-  const { dice, nodes, quorum, phases, first } = facts;
+  const { dice, nodes, quorum, phases, first, heard } = facts;
   const outsider = facts.outsider === first ? (first + 1) % nodes.length : facts.outsider;
-  const [decider, ...others] = dice.inAnyOrder(nodes.filter((node) => node !== outsider));
-  const outsiders = [outsider, ...others.slice(quorum - 1)];
+  const voters = dice.inAnyOrder(nodes.filter((node) => node !== outsider));
+  const decider = voters.find((node) => !heard.includes(node));
+  const outsiders = [outsider, ...voters.filter((node) => node !== decider).slice(quorum - 1)];
   return {
     holds(phase, author, to) {
       if (phase === 0) return outsiders.includes(to);

@@ -5,7 +5,7 @@
  */
 import { acrossBorder, clone, Disk, EventKind, mix, pick } from '../../engine/index.ts';
 import { sentCopiesFor, signAs, valueOf, type SentCopies } from '../../engine/index.ts';
-import type { AnyMessage, Clock, Draws, Effects, Network, Packet } from '../../engine/index.ts';
+import type { AnyMessage, Clock, Draws, Effects, Network } from '../../engine/index.ts';
 import type { NodeRuntime, Plain, Signature, Write, WriteToken } from '../../engine/index.ts';
 import type { Outgoing, RequestId, Response } from '../../engine/index.ts';
 import type { LightClients } from './clients.ts';
@@ -36,7 +36,6 @@ export class LightEffects implements Effects<AnyMessage, string> {
   /** The writes that complete within the current step. Null if they take no time. */
   readonly disk: Disk | null;
   private readonly world: Host;
-  private readonly link: Link;
   /** Null if nodes share their messages. */
   private readonly sent: SentCopies | null;
   private node: LightNode;
@@ -52,7 +51,6 @@ export class LightEffects implements Effects<AnyMessage, string> {
     this.nodes = nodeIds;
     this.node = node;
     this.sent = sentCopiesFor(config);
-    this.link = new Link(world);
     this.disk = config.disk.syncUs > 0 ? new Disk() : null;
   }
 
@@ -113,18 +111,11 @@ export class LightEffects implements Effects<AnyMessage, string> {
     if (to < 0) throw new Error(`there is no node ${receiver}`);
     node.sentAt = world.eventIndex;
     if (this.isLiar) {
-      world.post({
-        kind: 'message',
-        from: node.index,
-        to,
-        message,
-        at: 0,
-        cause: world.eventIndex,
-      });
+      this.post(to, message, 0);
     } else if (node.waitsForDisk) {
       this.disk?.hold({ kind: EventKind.message, to, payload: message });
     } else {
-      this.link.send(node.index, to, message);
+      this.route(to, message);
     }
   }
 
@@ -197,8 +188,26 @@ export class LightEffects implements Effects<AnyMessage, string> {
   log(): void {}
 
   private transmit({ kind, to, payload }: Outgoing): void {
-    if (kind === EventKind.message) this.link.send(this.node.index, to, payload);
+    if (kind === EventKind.message) this.route(to, payload as AnyMessage);
     else this.world.clients?.respond(this.node.index, to, payload);
+  }
+
+  /** Asks the engine's network whether a message arrives, and when it is due. */
+  private route(to: number, payload: AnyMessage): void {
+    const { origin, network, draws, now } = this.world;
+    const { actors, keepsOrder, protocol } = origin.world;
+    const from = this.node.index;
+    const draw = (bound: number): number => draws.draw(draws.streams.link(from, to), now, bound);
+    const latency = (): number => network.drawLatency(from, to, draw);
+    const delays: number[] = [];
+    network.route({ from, to, payload, now, draw, latency }, actors, delays);
+    const copies = keepsOrder && protocol.strictFifo === true ? delays.slice(0, 1) : delays;
+    for (const delay of copies) this.post(to, payload, now + delay);
+  }
+
+  private post(to: number, message: AnyMessage, at: number): void {
+    const { world, node } = this;
+    world.post({ kind: 'message', from: node.index, to, message, at, cause: world.eventIndex });
   }
 
   private get model(): NodeRuntime {
@@ -207,46 +216,5 @@ export class LightEffects implements Effects<AnyMessage, string> {
 
   private get clock(): Clock {
     return this.model.clock;
-  }
-}
-
-/** Asks the engine's network whether a message arrives, and when it is due. */
-class Link implements Packet {
-  from = 0;
-  to = 0;
-  payload: Packet['payload'] = null;
-  private readonly world: Host;
-  private readonly delays: number[] = [];
-
-  constructor(world: Host) {
-    this.world = world;
-  }
-
-  get now(): number {
-    return this.world.now;
-  }
-
-  send(from: number, to: number, payload: Packet['payload']): void {
-    const { world, delays } = this;
-    const { actors, keepsOrder, protocol } = world.origin.world;
-    this.from = from;
-    this.to = to;
-    this.payload = payload;
-    world.network.route(this, actors, delays);
-    if (delays.length > 1 && keepsOrder && protocol.strictFifo === true) delays.length = 1;
-    const message = payload as AnyMessage;
-    for (let i = 0; i < delays.length; i++) {
-      const at = world.now + (delays[i] as number);
-      world.post({ kind: 'message', from, to, message, at, cause: world.eventIndex });
-    }
-  }
-
-  readonly draw = (bound: number): number => {
-    const { draws, now } = this.world;
-    return draws.draw(draws.streams.link(this.from, this.to), now, bound);
-  };
-
-  latency(): number {
-    return this.world.network.drawLatency(this.from, this.to, this.draw);
   }
 }

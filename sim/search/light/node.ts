@@ -45,18 +45,7 @@ export class LightNode implements NodeView {
   }
 
   disarm(name: string, key: string): void {
-    const { timers } = this;
-    for (let i = 0; i < timers.length; i++) {
-      const timer = timers[i] as Timer;
-      if (timer.name === name && timer.key === key) return void removeAt(timers, i);
-    }
+    const place = this.timers.findIndex((timer) => timer.name === name && timer.key === key);
+    if (place >= 0) this.timers.splice(place, 1);
   }
-}
-
-/** Keeps the order. `splice` would allocate an array for each call. */
-function removeAt<Item>(list: Item[], place: number): Item {
-  const item = list[place] as Item;
-  for (let i = place + 1; i < list.length; i++) list[i - 1] = list[i] as Item;
-  list.pop();
-  return item;
 }

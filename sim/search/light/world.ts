@@ -2,19 +2,10 @@
  * A world for planning: a protocol's handlers and its safety monitors, without an event queue
  * or tallies. Its caller picks each step. It gives no verdict; see `confirm.ts`.
  */
-import {
-  acrossBorder,
-  dueAt,
-  EventKind,
-  finish,
-  forkWatchers,
-  signAs,
-  signatureCheck,
-  uncheckedOf,
-} from '../../engine/index.ts';
+import { acrossBorder, dueAt, EventKind, forkWatchers, signAs } from '../../engine/index.ts';
+import { uncheckedOf } from '../../engine/index.ts';
 import type { AnyMessage, AnyProtocol, ClientsConfig, Draws, Network } from '../../engine/index.ts';
 import type { Observation, PendingEvent, Request, Watcher, WorldView } from '../../engine/index.ts';
-import { weightOfValue } from '../turns/weight.ts';
 import { LightClients } from './clients.ts';
 import { LightEffects } from './effects.ts';
 import type { LightNode } from './node.ts';
@@ -26,9 +17,6 @@ import type { Envelope, Plan, PlanStep, ScriptedCommand, Timer } from './plan.ts
 const LONGEST_US = 1_200_000_000;
 /** A protocol that floods the network must not fill the memory. */
 const MOST_MESSAGES = 20_000;
-/** Nor must huge messages, which the plan keeps. One in this many is weighed. */
-const MOST_VALUES = 20_000;
-const WEIGHED_EVERY = 8;
 
 /** A step that is impossible, or that the budgets do not allow, does nothing. */
 export class LightWorld implements WorldView {
@@ -63,7 +51,6 @@ export class LightWorld implements WorldView {
   status: 'running' | 'suspect' | 'abandoned';
   private readonly watchers: readonly Watcher[];
   private readonly effects: LightEffects;
-  private posted = 0;
 
   constructor(origin: Origin, parent: LightWorld | null = null) {
     const { world, liars } = origin;
@@ -73,7 +60,7 @@ export class LightWorld implements WorldView {
     this.protocol = uncheckedOf(world.protocol);
     this.options = world.options;
     this.nodeIds = world.nodeIds;
-    this.isSigned = signatureCheck(world);
+    this.isSigned = world.isSigned;
     this.nodes = nodes.map((node) => node.fork());
     this.correctNodes =
       liars.length === 0 ? this.nodes : this.nodes.filter(({ index }) => !liars.includes(index));
@@ -144,12 +131,10 @@ export class LightWorld implements WorldView {
   }
 
   /** Sends one of the origin's commands. Returns the request, if the node has got it. */
-  request(index: number, model: ScriptedCommand): Request | null {
+  request(index: number, command: ScriptedCommand): Request | null {
     const node = this.node(index);
     this.expireLeases(node, this.now);
     if (node.state === null || !this.spend('requests')) return null;
-    const value = this.origin.scope.operations - this.left.requests;
-    const command = model.type === 'put' && !('value' in model) ? { ...model, value } : model;
     const step = { kind: 'request', node: index, command } as const;
     this.countFault();
     const request = this.requestOf(command);
@@ -196,13 +181,9 @@ export class LightWorld implements WorldView {
     if (!this.isOver) this.ask('atStop');
   }
 
-  /** A huge message stays in `messages`, so that the caller can tell what it costs. */
   post(envelope: Envelope): void {
-    if (this.messages.length >= MOST_MESSAGES) return this.abandon();
-    this.messages.push(envelope);
-    // A fixed stride would miss every huge message of a protocol that has the same period.
-    const isWeighed = finish(this.posted++) % WEIGHED_EVERY === 0;
-    if (isWeighed && weightOfValue(envelope.message, MOST_VALUES) === Infinity) this.abandon();
+    if (this.messages.length < MOST_MESSAGES) this.messages.push(envelope);
+    else this.abandon();
   }
 
   abandon(): void {
@@ -293,12 +274,8 @@ export class LightWorld implements WorldView {
       const handler = protocol.onMessage[step.message.type];
       if (handler === undefined) throw new Error(`no handler for ${step.message.type}`);
       this.sender = step.from;
-      handler(
-        state,
-        this.nodeIds[step.from] as string,
-        acrossBorder(config, step.message),
-        effects,
-      );
+      const sender = this.nodeIds[step.from] as string;
+      handler(state, sender, acrossBorder(config, step.message), effects);
     } else if (step.kind === 'timer') {
       const handler = protocol.onTimer[step.name];
       if (handler === undefined) throw new Error(`no handler for the timer ${step.name}`);
@@ -317,7 +294,7 @@ export class LightWorld implements WorldView {
     const { written } = effects;
     if (written.length === 0) return;
     for (const token of written) this.protocol.onPersisted?.(node.state as object, token, effects);
-    while (written.length > 0) written.pop();
+    written.length = 0;
   }
 
   /** Checks the node, and completes its writes. */

@@ -1,4 +1,4 @@
-/** The subject of the test in docs/your-pbft.md, for each of the two chains. */
+/** The subject of the test in docs/your-pbft.md, for each chain. */
 import { join } from 'node:path';
 import { subject } from '../../../sim/frontends/property/index.ts';
 import type { SubjectInput } from '../../../sim/load/run/index.ts';
@@ -7,11 +7,15 @@ export const CHAINS = ['tendermint', 'hotstuff'] as const;
 export type Chain = (typeof CHAINS)[number];
 
 /** `folder` may hold an edited copy of the class and its `createNode`. */
-export function clusterOf(chain: Chain, byzantine: boolean, folder = import.meta.dirname) {
+export function clusterOf(chain: Chain | 'ibft', byzantine: boolean, folder = import.meta.dirname) {
   return subject(scenarioOf(chain, byzantine, folder));
 }
 
-export function scenarioOf(chain: Chain, byzantine: boolean, folder: string): SubjectInput {
+export function scenarioOf(
+  chain: Chain | 'ibft',
+  byzantine: boolean,
+  folder: string,
+): SubjectInput {
   return {
     protocol: join(folder, `${chain}-node.ts`),
     cluster_config: { nodes: 4 },

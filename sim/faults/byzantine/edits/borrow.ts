@@ -6,9 +6,10 @@ import { isEqual } from '../../../engine/index.ts';
 import { hasEvidence } from './claims.ts';
 import { isListedStamp, isRecord } from '../flat.ts';
 import type { Forger } from '../forger.ts';
-import { holdsSignature, signatureOf, type Part } from '../parts.ts';
+import { holdsSignature, isBySigner, signatureOf, type Part } from '../parts.ts';
 import { signedAs, withSignature } from './rewrite.ts';
 import { pathText, without, type Omission } from './omissions.ts';
+import { INVALID_TAG } from '../signatures.ts';
 import { isPlace, isSignature, kindOf, ownName } from '../structure.ts';
 
 /** Returns the quoted parts that take the place of some others, which are side by side. */
@@ -116,7 +117,15 @@ export function spoiledVersions(self: string, truth: Part): Omission[] {
       path: pathText(spoiled),
     })),
   );
-  return versions.filter(({ message }) => !isEqual(message, truth));
+  // A vote may have a second signature, such as a seal for the block, that is checked only later.
+  const own = Object.keys(truth).filter(
+    (name) => isSignature(truth[name]) && truth[name].signer === self,
+  );
+  const unsealed = (own.length > 1 ? own : []).map((name) => ({
+    message: { ...truth, [name]: { signer: self, tag: INVALID_TAG } },
+    path: pathText(name),
+  }));
+  return [...versions, ...unsealed].filter(({ message }) => !isEqual(message, truth));
 }
 
 /** The message with its evidence spoiled, or replaced by what others have signed elsewhere. */
@@ -157,8 +166,7 @@ function withQuoted(self: string, message: Part, replace: Replace): Part {
     if (!holdsSignature(value) || isSignature(value)) return value;
     if (Array.isArray(value)) return list(value, path);
     const record = value as Part;
-    const isBySigner = Object.keys(record).every((key) => signatureOf(record[key])?.signer === key);
-    if (!isBySigner) return mapped(record, (item, name) => field(item, `${path}.${name}`));
+    if (!isBySigner(record)) return mapped(record, (item, name) => field(item, `${path}.${name}`));
     const items = list(Object.values(record), path);
     return Object.fromEntries(items.map((item, i) => [keyOf(item, Object.keys(record)[i]), item]));
   };

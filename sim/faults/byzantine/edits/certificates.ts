@@ -5,7 +5,7 @@
  */
 import { isEqual, isObject } from '../../../engine/index.ts';
 import { isRecord } from '../flat.ts';
-import { holdsSignature, signatureOf, type Part } from '../parts.ts';
+import { holdsSignature, isBySigner, signatureOf, type Part } from '../parts.ts';
 import { positionsOf } from './borrow.ts';
 import { isSignature, isTypeField, kindOf, ownName } from '../structure.ts';
 
@@ -30,6 +30,12 @@ export interface Certificate {
   readonly bindings: readonly Binding[];
 }
 
+/** A message's quorum of other messages, and the certificate that each of those may have. */
+export interface Nesting {
+  readonly quorum: Certificate;
+  readonly member: Certificate;
+}
+
 /** Begins the name of a field that a vote has from its proposal. */
 export const OF_PROPOSAL = '$proposed ';
 
@@ -46,7 +52,8 @@ export function certificatesIn(messages: readonly Part[], examples = messages): 
     const fields = fieldsIn(example);
     for (const { path } of fields) {
       const items = itemsAt(example, path);
-      const origin = items.map((item) => origins.get(signatureOf(item)?.tag ?? 0)).find(Boolean);
+      const sources = items.flatMap((item) => origins.get(signatureOf(item)?.tag ?? 0) ?? []);
+      const [origin] = sources;
       if (origin === undefined || items.length < 2) continue;
       const kind = kindOf(example);
       const key = [kind, kindOf(origin.vote), ...path].join();
@@ -54,12 +61,22 @@ export function certificatesIn(messages: readonly Part[], examples = messages): 
       const beside = fields.filter((one) => !isWithin(path, one.path));
       const first = { kind, path, example, ...origin, bindings: bindingsOf(beside, vote) };
       const known = found.get(key) ?? first;
-      // Two numbers may happen to be equal in one message.
-      const holds = (one: Binding): boolean => isEqual(valueIn(example, one.path), vote[one.field]);
+      // Two numbers may happen to be equal in one message, and its author may be the first voter.
+      const holds = ({ path: at, field }: Binding): boolean =>
+        sources.every((one) => isEqual(valueIn(example, at), { ...vote, ...one.vote }[field]));
       found.set(key, { ...known, bindings: known.bindings.filter(holds) });
     }
   }
   return [...found.values()];
+}
+
+/** The quorum beside a certificate, if that proves what one of the quorum's members claims. */
+export function nestingOf(proof: Certificate, all: readonly Certificate[]): Nesting | undefined {
+  const members = all.filter(({ vote }) => kindOf(vote) === kindOf(proof.vote));
+  return all
+    .filter(({ kind }) => kind === proof.kind)
+    .flatMap((quorum) => members.map((member) => ({ quorum, member })))
+    .find(({ quorum, member }) => kindOf(quorum.vote) === member.kind);
 }
 
 /** The vote, with the content of the latest earlier message of each other type in its place. */
@@ -97,8 +114,7 @@ function isWithin(path: Path, outer: Path): boolean {
 /** The signed items of a certificate, or none if there is no certificate at this path. */
 export function itemsAt(message: Part, path: Path): Part[] {
   const value = valueIn(message, path);
-  const isTable =
-    isRecord(value) && Object.keys(value).every((key) => signatureOf(value[key])?.signer === key);
+  const isTable = isRecord(value) && isBySigner(value);
   const items: unknown[] = Array.isArray(value) ? value : isTable ? Object.values(value) : [];
   return items.every((item) => signatureOf(item) !== undefined) ? (items as Part[]) : [];
 }
@@ -134,6 +150,28 @@ export function withOneMismatch(message: Part, certificate: Certificate, claim: 
     .filter((one) => bindings.some((other) => other !== one && other.field === one.field))
     .filter(({ path, field }) => !isEqual(valueIn(message, path) ?? claim[field], claim[field]))
     .map(({ path, field }) => withValueIn(message, example, path, claim[field]));
+}
+
+/**
+ * A quorum may consist of messages that have claims of their own, such as view changes. In these
+ * versions, the attacker's member makes this claim. It is first or last, because ties go by order.
+ */
+export function withOwnClaim(
+  self: string,
+  message: Part,
+  { quorum, member }: Nesting,
+  claim: Part,
+): Part[] {
+  const items = itemsAt(message, quorum.path);
+  const own = items.find((item) => signatureOf(item)?.signer === self);
+  if (own === undefined) return [message];
+  const claiming = member.bindings
+    .filter(({ path }) => (path[0] as string) in own)
+    .reduce((said, one) => withValueIn(said, member.example, one.path, claim[one.field]), own);
+  const others = items.filter((item) => item !== own);
+  return [others.toSpliced(0, 0, claiming), [...others, claiming]].map((all) =>
+    withCertificate(message, { ...quorum, bindings: [] }, claim, all),
+  );
 }
 
 export function valueIn(message: Part, path: Path): unknown {

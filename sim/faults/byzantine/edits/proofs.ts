@@ -7,6 +7,7 @@ import { positionsOf } from './borrow.ts';
 import { certificatesIn, claimIn, isContent, itemsAt, OF_PROPOSAL } from './certificates.ts';
 import { withCertificate, withProposal, type Certificate } from './certificates.ts';
 import { hasEvidence } from './claims.ts';
+import { without } from './omissions.ts';
 import { signedAs, withSignature } from './rewrite.ts';
 import { damaged } from './values.ts';
 
@@ -16,8 +17,8 @@ const RECENT = [2, 4, 4, 12];
 const RIVAL_PERCENT = 50;
 /** Only a claim for a late view outranks a lock. */
 const VIEWS = ['own', 'own', 'latest', 'latest', 'latest', 'next'] as const;
-/** A run may have had no value but the locked one. */
-const NEW_VALUE_PERCENT = 20;
+/** A false claim for the same value seldom does harm, and a run may have had no other. */
+const NEW_VALUE_PERCENT = { same: 70, other: 20 };
 /** The groups of true votes that differ from the claim in one field, or in their type. */
 const MOST_MISQUOTED = 3;
 
@@ -34,6 +35,8 @@ interface Votes {
 export interface Proof {
   readonly claim: Part;
   readonly items: readonly Part[];
+  /** The claim has a block of another run. */
+  readonly isBorrowed?: boolean;
 }
 
 /** The message with a claim that has no quorum, and one false proof of it. */
@@ -43,7 +46,10 @@ export function falseProof(forger: Forger, truth: Part): Part {
   const certificate = forger.oneOf(examples.length > 0 ? certificatesIn(truths, examples) : []);
   if (certificate?.kind !== kindOf(truth)) return truth;
   const quorum = itemsAt(certificate.example, certificate.path).length;
-  const [proof] = new Proofs(certificate, forger, quorum, truths).draw(truth, {});
+  const [proof] = new Proofs(certificate, forger, quorum, truths).draw(
+    claimIn(truth, certificate),
+    {},
+  );
   return proof ? withCertificate(truth, certificate, proof.claim, proof.items) : truth;
 }
 
@@ -74,17 +80,22 @@ export class Proofs {
     for (const message of truths) this.read(message, hasBlock ? truths : []);
   }
 
-  /** A claim without a quorum in place of that of `model`, and proofs of it with one flaw each. */
-  draw(model: Part, fixed: Part): Proof[] {
+  /**
+   * A claim without a quorum in place of the one that was `told`, and proofs of it with one flaw each. No
+   * edit can compute a digest, so a new block comes from the messages of other runs.
+   */
+  draw(told: Part, fixed: Part, borrowed: readonly Part[] = []): Proof[] {
     const { forger } = this;
-    const groups = [...this.groups.values()].filter(({ items }) => items.size > 0);
+    // The first block of a chain has a proof without votes.
+    const groups = [...this.groups.values()].filter(({ items, proof }) => items.size > 0 || proof);
     const stating = groups.filter((one) => !Object.values(one.claim).includes(null));
     const usable = groups.filter((one) => distanceOf(fixed, one.claim) === 0);
-    const told = Object.entries(claimIn(model, this.certificate));
+    const isOther = (claim: Part): boolean =>
+      Object.keys(told).some(
+        (name) => !this.places.includes(name) && !isEqual(claim[name], told[name]),
+      );
     const isRival = (one: Votes): boolean =>
-      stating.includes(one) &&
-      one.items.size + 1 >= this.quorum &&
-      told.some(([name, value]) => !this.places.includes(name) && !isEqual(one.claim[name], value));
+      stating.includes(one) && one.items.size + 1 >= this.quorum && isOther(one.claim);
     const rival = forger.percent(RIVAL_PERCENT) ? forger.oneOf(usable.filter(isRival)) : undefined;
     const source = rival ?? forger.oneOf(stating.slice(-(forger.oneOf(RECENT) ?? 0)));
     if (source === undefined) return [];
@@ -93,7 +104,9 @@ export class Proofs {
     const view = rival === undefined ? forger.oneOf(VIEWS) : 'latest';
     const drawn = { ...this.claimFrom(source.claim, latest.claim, view), ...fixed };
     const isTrue = this.supportersOf(drawn).length + 1 >= this.quorum;
-    const claim = isTrue || forger.percent(NEW_VALUE_PERCENT) ? withNewValue(drawn) : drawn;
+    const isNew = isTrue || forger.percent(NEW_VALUE_PERCENT[isOther(drawn) ? 'other' : 'same']);
+    const block = isNew ? forger.oneOf(this.blocksIn(borrowed, fixed)) : undefined;
+    const claim = { ...drawn, ...(isNew && (block ?? withNewValue(drawn))) };
     const supporters = this.supportersOf(claim);
     if (supporters.length + 1 >= this.quorum) return [];
     const own = this.itemBy(this.forger.self, claim);
@@ -114,7 +127,8 @@ export class Proofs {
       ...[...misquoted].map(({ items }) => filled([...items.values()], [])),
     ];
     const distinct = new Map(versions.map((items) => [contentHash(items), items]));
-    return forger.inAnyOrder([...distinct.values()]).map((items) => ({ claim, items }));
+    const isBorrowed = block !== undefined;
+    return forger.inAnyOrder([...distinct.values()]).map((items) => ({ claim, items, isBorrowed }));
   }
 
   /** An early claim with its true proof. A claim about the start of the chain needs no votes. */
@@ -129,6 +143,19 @@ export class Proofs {
     if (proofs.length === 0) return [];
     const { draw } = this.forger;
     return [proofs[Math.min(draw(proofs.length), draw(proofs.length))] as Proof];
+  }
+
+  /** The claims of these messages that have a block and its digest, without their positions. */
+  private blocksIn(messages: readonly Part[], fixed: Part): Part[] {
+    const { certificate, places } = this;
+    if (!this.fields.some((name) => name.startsWith(OF_PROPOSAL))) return [];
+    return messages
+      .filter(
+        (one) => kindOf(one) === certificate.kind && itemsAt(one, certificate.path).length > 0,
+      )
+      .map((one) => claimIn(one, certificate))
+      .filter((claim) => distanceOf(fixed, claim) === 0)
+      .map((claim) => places.reduce(without, claim));
   }
 
   /** A value of this run in its own view, in the latest, or in the one after that. */

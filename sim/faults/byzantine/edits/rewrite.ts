@@ -6,7 +6,7 @@ import { isEqual } from '../../../engine/index.ts';
 import type { Signature } from '../../../engine/index.ts';
 import { isListedStamp } from '../flat.ts';
 import type { Forger } from '../forger.ts';
-import { holdsSignature, isPart, isRequest, signatureOf } from '../parts.ts';
+import { holdsSignature, isBySigner, isPart, isRequest, signatureOf } from '../parts.ts';
 import type { Part } from '../parts.ts';
 import { isSeal, isSignature, isTypeField } from '../structure.ts';
 
@@ -139,8 +139,7 @@ class Rewriter {
       const signature = toBeSigned(this.forger.self, signatureOf(was) as Signature);
       return isSignature(was) ? signature : withSignature(was, signature);
     }
-    const isBySigner = Object.keys(was).every((key) => signerOf(was[key]) === key);
-    if (!isBySigner) return this.record(was, around);
+    if (!isBySigner(was)) return this.record(was, around);
     const items = Object.values(was);
     const now = this.list(items, around);
     return now === items ? was : Object.fromEntries(now.map((one) => [signerOf(one), one]));

@@ -66,7 +66,8 @@ function simpleKeysOf(part: Part): string[] {
 /** The fields that both records have, with different values of one type. */
 function differences(record: Part, other: Part): string[] {
   return Object.keys(record).filter((key) => {
-    const [own, theirs] = [record[key], other[key]];
+    const own = record[key];
+    const theirs = other[key];
     if (isTypeField(key) || theirs === undefined || own === theirs || isSignature(own))
       return false;
     return own === null || theirs === null || typeof own === typeof theirs;
