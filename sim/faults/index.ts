@@ -23,7 +23,7 @@ export { mutableCopy, slotsIn, type Need, type Signer, type Slot } from './byzan
 export { receiverIn, Trial, type Receiver } from './byzantine/trial.ts';
 export { withForgedFields } from './byzantine/forged.ts';
 export type { OwnLieContext, OwnLies } from './byzantine/state.ts';
-export { isSignature, kindOf, leavesOf, ownName, valueAt } from './byzantine/structure.ts';
+export { isSignature, kindOf, leavesOf, ownName, typeOf, valueAt } from './byzantine/structure.ts';
 export { behaviourOf, byzantineFaultsEnd } from './byzantine/format.ts';
 export type { Topology } from './cluster-forms.ts';
 export { combine } from './combine.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { envelopeOf } from '../../sim/classes/messages.ts';
 import type { Plain } from '../../sim/engine/index.ts';
-import { Forms } from '../../sim/faults/index.ts';
+import { Forms, type Part } from '../../sim/faults/index.ts';
 
 type Layout = (kind: string | number, fields: object) => unknown;
 
@@ -76,4 +76,34 @@ test.each<[string, unknown[], unknown]>([
   const forms = new Forms(messages);
   expect(messages.every((one) => forms.fits(one))).toBe(true);
   expect(forms.fits(envelopeOf(lie as Plain))).toBe(false);
+});
+
+const wrapped = (payload: unknown, more = {}) => ({ type: 'consensus', ...more, payload });
+
+test.each<[string, Part[], Part]>([
+  [
+    'the body of another kind beside its code',
+    [wrapped({ view: 1, block: 'x=1' }, { t: 1 }), wrapped({ view: 1 }, { t: 2 })],
+    wrapped({ view: 1 }, { t: 1 }),
+  ],
+  [
+    'a null that only another kind has had',
+    [wrapped({ t: 1, value: 'x=1' }), wrapped({ t: 2, value: null })],
+    wrapped({ t: 1, value: null }),
+  ],
+  ['no key for its kind', [wrapped({ p1a: { view: 1 } })], wrapped({})],
+  ['an empty pair of kind and body', [wrapped([1, { view: 1 }])], wrapped([])],
+])('a wrapped message with %s does not fit', (_what, truths, lie) => {
+  const forms = new Forms(truths, true);
+  expect([...truths, lie].map((one) => forms.fits(one))).toEqual([
+    ...truths.map(() => true),
+    false,
+  ]);
+});
+
+test('a code in optional evidence does not make the fields beside it necessary', () => {
+  const proof = { t: 1, view: 0 };
+  const bare = { type: 'ViewChange', view: 1 };
+  const forms = new Forms([bare, { ...bare, proof, block: 'x=1' }], true);
+  expect(forms.fits({ ...bare, proof })).toBe(true);
 });

@@ -86,6 +86,10 @@ describe('a lie', () => {
     expect(told(vote)).toMatchObject({ signature: signed('n4') });
   });
 
+  test('is of no use to a receiver that verifies a signature which it lacks', () => {
+    expect(told({ type: 'Vote', value: 'b', signature: null } as AnyMessage)).toBeUndefined();
+  });
+
   test('names that sender in place of a correct node whose signature it lacks', () => {
     const careless = originOf(notaries(4, 'one valid vote', lying));
     const certificate = { type: 'Decided', value: 'b', votes: ['n1', 'n2', 'n3'].map(unsigned) };

@@ -4,7 +4,7 @@
  */
 import { isForkable } from '../../engine/index.ts';
 import type { Part } from './parts.ts';
-import { isPosition, isSignature, NAMES_A_TYPE } from './structure.ts';
+import { isPlace, isSignature, NAMES_A_TYPE } from './structure.ts';
 
 /** The lists of fields that records have had, by their text. */
 type Layouts = Map<string, readonly string[]>;
@@ -15,6 +15,7 @@ interface Place {
   readonly layouts: Layouts;
   /** One of its values was data, so the field does not name the kind of its record. */
   isData: boolean;
+  count: number;
 }
 
 /** A value in a message. `beside` are the fields of the record around it. */
@@ -27,10 +28,11 @@ interface Item {
 
 const WORD = /^(?:[A-Za-z_-]{3,}|[A-Z]+)$/;
 /** A class may wrap its messages, and name their kinds `2`, `p1a` or `bft.vote/v1`. */
-const CODE = /^(?!(?:.*\d){5})[\w.:/-]+$/;
+const CODE = /^(?!n\d+$|(?:.*\d){5})[\w.:/-]+$/;
 const NAMES_A_NODE = /(?:author|sender|signer|from|replica|node|proposer|voter)(?:_?id)?$/i;
 /** Each key of a table has a digit, as slots, nodes and digests do. So do a few fields. */
 const DATA_KEY = /\d/;
+const NUMBER_OR_NODE = /^n?\d+$/;
 /** The type of a class's message that names none in a usual field. Any field may then do so. */
 const UNTYPED = 'Message';
 
@@ -46,40 +48,60 @@ export class Forms {
   }
 
   add(message: Part): void {
-    for (const item of itemsIn(message)) {
-      const { path, name, value, beside } = item;
-      const place: Place = this.places.get(path) ?? {
-        types: new Set(),
-        layouts: new Map(),
-        isData: false,
-      };
-      this.places.set(path, place);
+    const items = itemsIn(message);
+    const codes = items.filter((item) => mayNameKind(item, message['type'], this.ofClass));
+    const scopes = this.scopesOf(codes);
+    for (const item of items) {
+      const { path, value, beside } = item;
       const type = typeNameOf(value);
-      place.types.add(exactTypeOf(item));
-      if (type === 'record') withLayout(place.layouts, fieldsOf(value as Part));
-      if (type !== 'string' && type !== 'number') continue;
-      const kind = `${name}=${String(value)}`;
-      if (!mayNameKind(item, message['type'], this.ofClass)) place.isData = true;
-      else this.kinds.set(kind, withLayout(this.kinds.get(kind) ?? new Map(), beside));
+      for (const place of scopes.map((scope) => this.placeAt(scope + path))) {
+        place.count++;
+        place.types.add(exactTypeOf(item));
+        if (type === 'record') withLayout(place.layouts, fieldsOf(value as Part));
+      }
+      const kind = kindIn(item);
+      if (codes.includes(item)) this.kinds.set(kind, withLayout(this.kinds.get(kind), beside));
+      else if (isWord(value)) this.placeAt(path).isData = true;
     }
   }
 
   fits(message: Part): boolean {
-    return itemsIn(message).every((item) => {
-      const { path, name, value, beside } = item;
-      const place = this.places.get(path);
-      const type = typeNameOf(value);
+    const items = itemsIn(message);
+    const codes = items.filter((one) => isWord(one.value) && !this.places.get(one.path)?.isData);
+    const isKnownIn = (scope: string, item: Item): boolean => {
+      const place = this.places.get(scope + item.path);
       if (place?.types.has(exactTypeOf(item)) !== true) return false;
-      if (type === 'record') return hasLayout(place.layouts, fieldsOf(value as Part));
-      if (place.isData || (type !== 'string' && type !== 'number')) return true;
-      return hasLayout(this.kinds.get(`${name}=${String(value)}`), beside);
-    });
+      const { value } = item;
+      return typeNameOf(value) !== 'record' || hasLayout(place.layouts, fieldsOf(value as Part));
+    };
+    // The kind of a wrapped message is in a field that all of its type have.
+    const all = this.places.get(String(message['type']))?.count;
+    const always = codes.filter(({ path }) => this.places.get(path)?.count === all);
+    return (
+      this.scopesOf(always).every((scope) => items.every((item) => isKnownIn(scope, item))) &&
+      codes.every((item) => hasLayout(this.kinds.get(kindIn(item)), item.beside))
+    );
+  }
+
+  /** In a class, a code outside all lists may name the kind of the whole message. */
+  private scopesOf(codes: readonly Item[]): string[] {
+    const outer = codes.filter(({ path }) => this.ofClass && !path.includes('*'));
+    return ['', ...outer.map(({ path, value }) => `${path}=${String(value)} `)];
+  }
+
+  private placeAt(path: string): Place {
+    if (!this.places.has(path))
+      this.places.set(path, { types: new Set(), layouts: new Map(), isData: false, count: 0 });
+    return this.places.get(path) as Place;
   }
 }
 
+const isWord = (value: unknown): boolean => typeof value === 'string' || typeof value === 'number';
+const kindIn = ({ name, value }: Item): string => `${name}=${String(value)}`;
+
 /** To take data for a kind only loses the lies with a new value. The opposite would accuse. */
 function mayNameKind({ name, value }: Item, type: unknown, ofClass: boolean): boolean {
-  if (typeof value === 'number' && isPosition(name)) return false;
+  if (!isWord(value) || isPlace(name, value)) return false;
   if (type === UNTYPED || name === '$body' || NAMES_A_TYPE.test(name)) return true;
   if (ofClass && CODE.test(String(value)) && !NAMES_A_NODE.test(name)) return true;
   return typeof value === 'string' && (value === type || WORD.test(value));
@@ -102,9 +124,10 @@ function itemsIn(message: Part): Item[] {
   return items;
 }
 
-/** A list that is a whole message is a tuple, whose items differ in their meaning. */
+/** A whole message or a list of mixed types, whose items differ in their meaning. */
 function isTuple({ name, value }: Item): boolean {
-  return name === '$body' && Array.isArray(value);
+  if (!Array.isArray(value)) return false;
+  return name === '$body' || value.some((one) => typeof one !== typeof value[0]);
 }
 
 /** With the length of a tuple, and what an encoded value such as a `Map` is to its class. */
@@ -119,7 +142,10 @@ function exactTypeOf(item: Item): string {
 
 function fieldsOf(record: Part): string[] {
   const keys = Object.keys(record);
-  return keys.every((key) => DATA_KEY.test(key)) ? [] : keys;
+  // A single key may name a kind, as in `{ p1a: body }`.
+  const isData = (key: string): boolean =>
+    (keys.length === 1 ? NUMBER_OR_NODE : DATA_KEY).test(key);
+  return keys.every(isData) ? [] : keys;
 }
 
 function typeNameOf(value: unknown): string {
@@ -129,8 +155,8 @@ function typeNameOf(value: unknown): string {
   return isSignature(value) || isForkable(value) ? 'opaque' : 'record';
 }
 
-function withLayout(layouts: Layouts, fields: readonly string[]): Layouts {
-  return layouts.set(fields.join(), fields);
+function withLayout(layouts: Layouts | undefined, fields: readonly string[]): Layouts {
+  return (layouts ?? new Map()).set(fields.join(), fields);
 }
 
 /** Whether these are all the fields of some true record, and perhaps more. */

@@ -56,7 +56,7 @@ function tell(world: World, fault: LieFault): Performed {
   }
   const altered = saidInstead(world, adversary, event, fault);
   if (altered === null) return skipped(fault, 'it has no such field');
-  const draft = altersSignature(event, fault) ? altered : signed(world, adversary, event, altered);
+  const draft = altersSignature(event, fault) ? altered : signed(world, from, event.actor, altered);
   // Such a lie always gets new signatures.
   const content = world.protocol.isClass ? altered : draft;
   if (isEqual(content, event.payload)) return skipped(fault, 'it says nothing else');
@@ -78,7 +78,7 @@ function makeUp(world: World, from: number, to: number, fault: LieFault): Perfor
   const adversary = adversaryOf(world);
   adversary.mark(from);
   const draft = saidInstead(world, adversary, { payload: fault.instead as Payload, from }, fault);
-  const lie = protocol.isClass ? signed(world, adversary, { from, actor: to }, draft) : draft;
+  const lie = protocol.isClass ? signed(world, from, to, draft) : draft;
   const said = opened(world, from, lie, fault, null);
   const event = schedule.add(EventKind.message, now, to, from, said, '', '', eventIndex);
   return { done: { ...fault, as, told: wordsOf(world, event, said) }, undo: null };
@@ -110,16 +110,11 @@ function altersSignature({ payload }: PendingEvent, { field }: LieFault): boolea
   return path.some((_, i) => isSignature(valueAt(payload, path.slice(0, i + 1).join('.'))));
 }
 
-function signed(
-  world: World,
-  adversary: ByzantineAdversary,
-  { from, actor }: Pick<PendingEvent, 'from' | 'actor'>,
-  altered: Payload,
-): Payload {
-  const { memory, openSignatures } = adversary;
+function signed(world: World, from: number, to: number, altered: Payload): Payload {
+  const { memory, openSignatures } = adversaryOf(world);
   const link: Link = {
     from,
-    to: actor,
+    to,
     // A tag that the lie spells out itself stays as it is.
     isMeant: (one) => memory.signedBy(one) !== undefined || openSignatures?.has(one) === true,
     onSigned: (made, content) => memory.signed(made, content),

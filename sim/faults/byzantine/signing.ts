@@ -74,16 +74,16 @@ export function signed<T extends object>(world: World, signer: Signer, lie: T): 
   for (let trials = 0; trials < MOST_TRIALS; trials++) {
     // The receiver may change or freeze what it gets.
     const tried = mutableCopy(message);
+    const places = slotsIn(tried);
     const trial = signer.trialOf(tried as unknown as AnyMessage);
     if (trial === null) return null;
-    const failed = trial.checks.filter((one) => !world.isSigned(one.signature, one.content));
+    const failed = trial.checks.filter(
+      (one) => placeOf(places, one) >= 0 && !world.isSigned(one.signature, one.content),
+    );
     if (failed.length === 0) break;
     const copy = mutableCopy(message);
-    const [places, slots] = [slotsIn(tried), slotsIn(copy)];
-    const needs = failed.flatMap((check) => {
-      const slot = slots[placeOf(places, check)];
-      return slot === undefined ? [] : { slot, content: check.content };
-    });
+    const slots = slotsIn(copy);
+    const needs = failed.map((one) => ({ ...one, slot: slots[placeOf(places, one)] as Slot }));
     const unmet = needs.filter((need) => {
       const made = signAs(world, need.slot.signature.signer, need.content);
       if (!signer.takes(made, need)) return true;

@@ -92,13 +92,9 @@ export class Trial {
     const { effects, receiver } = this;
     if (this.assigned.length > 0) return true;
     if (effects.sent.length > 0) return this.isNoted;
-    return effects.hasWritten && receiver.protocol.durable.some((field) => this.hasChanged(field));
-  }
-
-  private hasChanged(field: string): boolean {
-    const before = (this.receiver.state as Fields)[field];
-    const after = this.state[field];
-    return !isSame(before, after, 0);
+    const before = receiver.state as Fields;
+    const hasChanged = (field: string): boolean => !isSame(before[field], this.state[field], 0);
+    return effects.hasWritten && receiver.protocol.durable.some(hasChanged);
   }
 }
 

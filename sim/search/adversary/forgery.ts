@@ -3,7 +3,14 @@
  * signatures that correct nodes have sent in this attempt.
  */
 import { signAs, type AnyMessage, type Plain } from '../../engine/index.ts';
-import { INVALID_TAG, lieOf, mutableCopy, slotsIn, Trial } from '../../faults/index.ts';
+import {
+  INVALID_TAG,
+  isSignature,
+  lieOf,
+  mutableCopy,
+  slotsIn,
+  Trial,
+} from '../../faults/index.ts';
 import type { Forger, Need, Part, Receiver, Signer, Slot } from '../../faults/index.ts';
 import type { Position } from './position.ts';
 
@@ -35,7 +42,7 @@ export function triedLie(position: Position, draft: Draft): TriedLie | null {
   for (const { signature } of slotsIn(edited)) {
     if (!position.mayUse(signature)) signature.tag = INVALID_TAG;
   }
-  let latest: Trial | null = null;
+  let latest = null as Trial | null;
   const signer: Signer = {
     trialOf: (message) => (latest = effectiveTrial(position, draft, message)),
     takes: (made) => position.mayUse(made),
@@ -46,10 +53,11 @@ export function triedLie(position: Position, draft: Draft): TriedLie | null {
     },
   };
   const message = lieOf(draft.forger, signer, edited, knowledge.library.forms) as AnyMessage | null;
-  if (message === null) return null;
+  if (message === null || latest === null) return null;
   // So far, the receiver has taken every signature for valid.
-  const { checks } = latest as unknown as Trial;
-  const isValid = checks.every(({ signature, content }) => world.isSigned(signature, content));
+  const isValid = latest.checks.every(
+    ({ signature, content }) => isSignature(signature) && world.isSigned(signature, content),
+  );
   const trial = isValid ? latest : effectiveTrial(position, draft, message, world.isSigned);
   return trial && { message, trial };
 }

@@ -142,7 +142,7 @@ export class Position {
   lie(from: number, to: number, message: AnyMessage): void {
     if (this.said.at(-1) !== message) this.remember(message);
     const before = this.fieldsOf(to);
-    this.world.forge(from, to, message);
+    this.world.deliver({ kind: 'message', from, to, message, at: 0, cause: this.world.eventIndex });
     this.afterStep(to, before, message.type, message);
   }
 

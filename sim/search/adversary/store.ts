@@ -2,6 +2,7 @@
  * Keeps rare positions, in four tables of cells: by the conflicts between correct nodes, by these
  * and the ages of their locks, by the effects of lies, and by pairs of kinds of steps.
  */
+import { isEqual } from '../../engine/index.ts';
 import type { Knowledge } from './knowledge.ts';
 import type { Position } from './position.ts';
 
@@ -103,8 +104,8 @@ export class Store {
     const place = dice.below(KEPT_PER_CELL);
     const rival = (kept[place] as Kept).position;
     const shareOf = (one: Position): number =>
-      kept.filter((other) => haveSameLiars(one, other.position)).length;
-    if (!haveSameLiars(position, rival) && shareOf(position) + 1 !== shareOf(rival))
+      kept.filter((other) => isEqual(one.liarIds, other.position.liarIds)).length;
+    if (!isEqual(position.liarIds, rival.liarIds) && shareOf(position) + 1 !== shareOf(rival))
       return shareOf(position) < shareOf(rival) ? place : -1;
     const factor = dice.percent(LONGER.percent) ? LONGER.factor : 1;
     return position.world.length < rival.world.length * factor ? place : -1;
@@ -147,11 +148,8 @@ export class Store {
     const { dice } = this.knowledge;
     const { cells } = dice.oneOf(this.tables);
     const kept = cells[dice.below(CELLS_PER_TABLE)]?.kept;
-    if (
-      kept === undefined ||
-      dice.below(KEPT_PER_CELL * KEPT_PER_CELL) >= kept.length * kept.length
-    )
-      return;
+    if (kept === undefined) return;
+    if (dice.below(KEPT_PER_CELL * KEPT_PER_CELL) >= kept.length * kept.length) return;
     kept.sort((a, b) => a.position.world.length - b.position.world.length);
     this.release(kept.pop());
   }
@@ -159,8 +157,4 @@ export class Store {
   private release(kept: Kept | undefined): void {
     if (kept !== undefined && --kept.holders === 0) this.bytes -= kept.bytes;
   }
-}
-
-function haveSameLiars(one: Position, other: Position): boolean {
-  return one.liarIds.every((id, i) => id === other.liarIds[i]);
 }

@@ -57,7 +57,8 @@ export class Rivals {
    * open.
    */
   private placed(messages: readonly Borrowed[], truth: Part): Part[] {
-    const nearest = this.nearest(messages, truth).toSorted(bySignatures);
+    const sizeOf = ({ message }: Borrowed): number => slotsIn(message).length;
+    const nearest = this.nearest(messages, truth).toSorted((a, b) => sizeOf(a) - sizeOf(b));
     const chosen = nearest.some(({ message }) => hasEvidence(message))
       ? nearest.filter((_, i) => i === 0 || i === nearest.length - 1)
       : byPosition(nearest).slice(0, MOST_POSITIONS);
@@ -77,10 +78,6 @@ export class Rivals {
     const best = Math.min(...ranks);
     return this.dice.inAnyOrder(messages.filter((_, i) => ranks[i] === best));
   }
-}
-
-function bySignatures(one: Borrowed, other: Borrowed): number {
-  return slotsIn(one.message).length - slotsIn(other.message).length;
 }
 
 /** One message for each position, the earliest first. */

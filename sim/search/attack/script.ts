@@ -3,6 +3,7 @@
  * leaves votes, locks and lone decisions behind, so that a lie about them has its moment.
  */
 import type { PendingEvent } from '../../engine/index.ts';
+import { typeOf } from '../../faults/index.ts';
 import type { Scope } from '../scope.ts';
 import { Dice } from './dice.ts';
 import type { Driver } from './driver.ts';
@@ -175,12 +176,8 @@ function votesFirst(
   [proposal]: readonly unknown[],
 ): PendingEvent[] {
   const turnOf = (event: PendingEvent): number =>
-    typeOf(event) === proposal ? 2 : Number(world.isByzantine(event.from));
+    typeOf(event.payload) === proposal ? 2 : Number(world.isByzantine(event.from));
   return held.filter(({ actor }) => actor === node).toSorted((a, b) => turnOf(a) - turnOf(b));
-}
-
-function typeOf({ payload }: PendingEvent): unknown {
-  return (payload as { type?: unknown }).type;
 }
 
 /** A correct node that has decided most, because it would tell the others. */
@@ -206,5 +203,5 @@ function cutOf(
     'all but one': (node: number) => node !== one,
     'one and attackers': (node: number) => node === one || world.isByzantine(node),
   }[reaches];
-  return (event) => typeOf(event) === type && !isReached(event.actor);
+  return (event) => typeOf(event.payload) === type && !isReached(event.actor);
 }

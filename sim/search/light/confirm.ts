@@ -17,23 +17,18 @@ export function confirm(context: SearchContext, number: number, plan: Plan, watc
   const world = context.copy(number, timed);
   const before = world.counters.events;
   watch?.(world);
-  performPlan(world, plan);
+  completeWrites(world);
+  for (const step of stepsOf(plan)) {
+    if (world.violation !== null || world.isBeyondBounds) break;
+    performStep(world, step);
+    completeWrites(world);
+  }
   return {
     events: world.counters.events - before,
     violation: world.violation ?? world.finish(),
     world,
     worldSeed: context.worldSeedOf(number),
   };
-}
-
-/** The world must be like that from which the origin was made. */
-function performPlan(world: World, plan: Plan): void {
-  completeWrites(world);
-  for (const step of stepsOf(plan)) {
-    if (world.violation !== null || world.isBeyondBounds) return;
-    performStep(world, step);
-    completeWrites(world);
-  }
 }
 
 function performStep(world: World, step: PlanStep): void {

@@ -116,12 +116,6 @@ export class LightWorld implements WorldView {
     this.perform(node, envelope, at);
   }
 
-  /** Delivers any message in the name of a Byzantine node. */
-  forge(from: number, to: number, message: AnyMessage): void {
-    if (!this.isByzantine(from)) return;
-    this.deliver({ kind: 'message', from, to, message, at: 0, cause: this.eventIndex });
-  }
-
   fire(timer: Timer): void {
     const node = this.node(timer.node);
     this.expireLeases(node, timer.at);

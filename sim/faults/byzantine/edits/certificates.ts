@@ -156,12 +156,8 @@ export function withOneMismatch(message: Part, certificate: Certificate, claim: 
  * A quorum may consist of messages that have claims of their own, such as view changes. In these
  * versions, the attacker's member makes this claim. It is first or last, because ties go by order.
  */
-export function withOwnClaim(
-  self: string,
-  message: Part,
-  { quorum, member }: Nesting,
-  claim: Part,
-): Part[] {
+export function withOwnClaim(self: string, message: Part, nesting: Nesting, claim: Part): Part[] {
+  const { quorum, member } = nesting;
   const items = itemsAt(message, quorum.path);
   const own = items.find((item) => signatureOf(item)?.signer === self);
   if (own === undefined) return [message];

@@ -50,7 +50,8 @@ export function signedAs(forger: Forger, part: Part, author: string, name = forg
   const isNamed = labels.namedIn(part) !== undefined;
   for (const [key, value] of Object.entries(part)) {
     const isBody = !isNamed && labels.isLearnedIn(value) && (signerOf(value) ?? author) === author;
-    if (isSignature(value) || isBody) after[key] = signedAs(forger, value, author, name);
+    if ((isSignature(value) && value.signer === author) || isBody)
+      after[key] = signedAs(forger, value, author, name);
     else after[key] = labels.renamed(key, value, author, name);
   }
   return after;
