@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-# For `schism search`; see docs/published-flaws.md.
+# For `schism search`; see docs/gallery.md.
 name: EPaxos as published
 protocol: ./epaxos.ts
 cluster_config: { nodes: 3 }

@@ -3,7 +3,7 @@ import { catalogue } from '../../sim/load/registry/index.ts';
 import { table } from './markdown.ts';
 
 const INTRODUCTION =
-  'A [note](../protocol-reference.md#notes) says what a node has decided, and why. ' +
+  'A [note](../own-protocol.md#notes) says what a node has decided, and why. ' +
   "A scenario's `shows` can name these kinds.";
 
 export function noteKinds(): string {

@@ -19,7 +19,7 @@ import { programs as programsSchema } from '../../sim/scenario/schema/programs.t
 import { ofLinks, ofProtocols } from '../../sim/search/strategies/timed.ts';
 import { quoted, table, type Row } from './markdown.ts';
 
-export const PASS_PAGE = 'docs/inconclusive.md';
+export const PASS_PAGE = 'docs/verdicts.md';
 
 const COLUMNS = ['protocol', 'class', 'programs'] as const;
 type Column = (typeof COLUMNS)[number];

@@ -19,7 +19,7 @@ interface Ruled {
 
 const INTRODUCTION =
   'These are the fields of `paperRules`. To see [why a rule is needed]' +
-  '(../questions.md#why-is-this-rule-needed), name one of its [mutants](names.md#mutants) in a ' +
+  '(../schedules.md#why-is-this-rule-needed), name one of its [mutants](names.md#mutants) in a ' +
   'scenario, or [replace it](../own-protocol.md#change-one-rule).';
 
 const protocols: readonly Ruled[] = [

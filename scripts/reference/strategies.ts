@@ -57,8 +57,8 @@ export function strategies(): string {
   return [
     '`--strategy` takes these names, and `--coverage` counts runs by them. ' +
       'The default, `portfolio`, is ' +
-      '[a mix](../strategies.md#search-strategies) that suits the scenario. ' +
-      '`schism search` also takes [`exhaustive`](../strategies.md#how-an-exhaustive-search-works).',
+      '[a mix](../search.md#search-strategies) that suits the scenario. ' +
+      '`schism search` also takes [`exhaustive`](../search.md#how-an-exhaustive-search-works).',
     table(
       ['strategy', 'what happens', 'takes [a fault model](../faults.md#the-fault-model)'],
       rows,

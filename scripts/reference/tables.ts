@@ -32,7 +32,7 @@ const GRADES: Readonly<Record<Grade, readonly [title: string, meaning: string]>>
 export function codes(): string {
   const listed = (some: readonly Code[]): string => table(['code', 'message'], some.map(codeCells));
   return [
-    'These are the codes of [a verdict](../inconclusive.md#the-verdict-in-json). ' +
+    'These are the codes of [a verdict](../verdicts.md#the-verdict-in-json). ' +
       'A name in braces, other than `{leader}`, is a field of `data`. ' +
       'A message has only those of its remedies that apply to the test, or more specific ones.',
     ...Object.entries(GRADES).flatMap(([grade, [title, meaning]]) => [
@@ -46,7 +46,7 @@ export function codes(): string {
 export function systemCalls(): string {
   const rows = support.map(({ names, level, caveat }) => [quoted(names), level, caveat]);
   return [
-    'A call that is not listed is [refused](../linux-model.md#calls-that-schism-lacks). ' +
+    'A call that is not listed is [refused](../machine.md#calls-that-schism-lacks). ' +
       'A _partial_ call lacks what its caveat names, and a _simplified_ one differs from Linux.',
     table(['calls', 'support', 'caveat'], rows),
   ].join('\n\n');
@@ -79,8 +79,8 @@ export function compose(): string {
   ];
   return [
     '## Images',
-    'In [a Compose file](../compose.md#services), [a service](../services.md) or ' +
-      '[a real server](../real-servers.md) replaces these images. ' +
+    'In [a Compose file](../test-your-service.md#services), [a service](../services.md) or ' +
+      '[a real server](../services.md) replaces these images. ' +
       'Only the last part of a name counts: `bitnami/redis:7` is `redis`.',
     table(['images', 'what runs'], [...replaced, ...leftOut]),
     '## Keys of a service',
@@ -92,7 +92,7 @@ export function compose(): string {
 export function campaignMetrics(): string {
   const rows = METRICS.map(familyOf).map(({ name, type, help }) => [quoted([name]), type, help]);
   return [
-    'With `--metrics`, [a campaign](../campaigns.md) publishes these for Prometheus. ' +
+    'With `--metrics`, [a campaign](../ci.md) publishes these for Prometheus. ' +
       'The label `campaign` holds its id.',
     table(['metric', 'type', 'meaning'], rows),
   ].join('\n\n');

@@ -39,7 +39,7 @@ try {
   if (!(error instanceof Error && 'status' in error)) throw error;
   console.error(error.message);
   console.error(
-    'The compiler has failed; docs/wasm-reference.md names the versions that are known to work.',
+    'The compiler has failed; docs/wasm.md names the versions that are known to work.',
   );
   process.exit(2);
 }

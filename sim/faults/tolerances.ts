@@ -1,6 +1,6 @@
 /**
  * Conditions that a right protocol need not survive. A search adds each only to the runs of a
- * protocol or class that declares it. docs/protocol-reference.md explains them.
+ * protocol or class that declares it. docs/own-protocol.md explains them.
  */
 export const TOLERANCES = [
   'early-timers',

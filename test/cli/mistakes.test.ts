@@ -39,7 +39,7 @@ const cases: readonly (readonly [string, readonly string[], string])[] = [
   ['a misspelt option', [tiny, '--sed', '1'], 'Did you mean one of --seed, --set?'],
   ['a key as an option', [tiny, '--protocol=paxos'], '--set protocol='],
   ['--set in a search', ['search', tiny, '--set', 'seed=1'], "'--set'\n(write the key into"],
-  ['a question', ['ask', 'can two nodes lead?'], 'docs/questions.md'],
+  ['a question', ['ask', 'can two nodes lead?'], 'docs/schedules.md'],
   ['lessons as a command', ['lessons'], 'view --lessons'],
   ['lessons as a list', ['list', 'lessons'], 'view --lessons'],
   ['a misspelt command', ['replya', 'x'], 'did you mean the command replay?'],

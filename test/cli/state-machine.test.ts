@@ -1,4 +1,4 @@
-/** A user's own state machine, starting from the example in docs/state-machine.md. */
+/** A user's own state machine, starting from the example in docs/own-protocol.md. */
 import * as fc from 'fast-check';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,7 +12,7 @@ import { slow } from '../helpers/slow.ts';
 import { blocks } from '../readme/blocks.ts';
 
 const folder = temporaryFolder();
-const PAGE = 'docs/state-machine.md';
+const PAGE = 'docs/own-protocol.md';
 const manual = readFileSync(join(import.meta.dirname, '../..', PAGE), 'utf8');
 const [seats = '', yaml = ''] = Array.from(
   manual.matchAll(/```\w+\n(.*?)```/gs),

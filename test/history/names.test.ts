@@ -131,7 +131,7 @@ function randomRegister(seed: number): History {
   return [...load, ...historyOf([read(final), read(second)], FINAL_AT)];
 }
 
-/** The definitions of docs/history-reference.md, for unique values. */
+/** The definitions of docs/histories.md, for unique values. */
 function namesThatFit(history: History, wrong: Operation): string[] {
   const written = ({ input }: Operation) => (input as { value?: unknown }).value;
   const valueOf = (one: Operation) => written(one) ?? one.output;

@@ -1,4 +1,4 @@
-/** A power cut may leave of a program's file all that docs/simulated.md lists, and nothing else. */
+/** A power cut may leave of a program's file all that docs/machine.md lists, and nothing else. */
 import assert from 'node:assert/strict';
 import { bytesOf, withBytes, withSize } from '../../sim/programs/machine/disk/content.ts';
 import type { Content } from '../../sim/programs/machine/disk/content.ts';

@@ -1,4 +1,4 @@
-/** The verdict equals the rules of docs/inconclusive.md, for every combination of evidence. */
+/** The verdict equals the rules of docs/verdicts.md, for every combination of evidence. */
 import assert from 'node:assert/strict';
 import { expect, test } from 'vitest';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';

@@ -8,7 +8,7 @@ import { quoted } from './paxos.ts';
 
 const folder = temporaryFolder();
 const store = quoted('store.mjs');
-const oneWrite = quoted('one-write.yaml', 'docs/scenario-keys.md');
+const oneWrite = quoted('one-write.yaml', 'docs/schedules.md');
 
 function write(name: string, text: string): string {
   writeFileSync(join(folder, name), text);
@@ -39,7 +39,7 @@ slow('a search sends the requests of the entry', async () => {
   write('alarm.mjs', store.replace('const last', `${alarm} const last`));
   const { out } = await searched(
     'entry',
-    quoted('store-entry.mjs', 'docs/protocol-reference.md').replace('./store', './alarm'),
+    quoted('store-entry.mjs', 'docs/own-protocol.md').replace('./store', './alarm'),
   );
   expect(out).toContain('asked to compact');
 });

@@ -54,7 +54,7 @@ test.each(Object.keys(manifest.exports).filter((path) => !/json|protocols/.test(
     const path = subpath.replace('.', manifest.name);
     const section = reference.split('\n## ').find((text) => text.startsWith(`\`${path}\``)) ?? '';
     const listed = [...section.matchAll(/^- `(\w+)`/gm)].map(([, name]) => name);
-    expect(readFileSync('docs/api.md', 'utf8')).toContain(`from '${path}';`);
+    expect(readFileSync('docs/commands.md', 'utf8')).toContain(`from '${path}';`);
     expect(new Set(Object.keys((await import(path)) as object))).toEqual(new Set(listed));
   },
 );

@@ -46,7 +46,7 @@ slow('the client signs up once, and then sends its token', async () => {
 });
 
 slow('the printed lines record an operation', async () => {
-  const lines = JSON.stringify(blocks('docs/raft-reports.md', 'text').join(''));
+  const lines = JSON.stringify(blocks('docs/your-raft.md', 'text').join(''));
   saved('lines.mjs', `process.stderr.write(${lines});`);
   const file = saved('lines.yaml', '{ program: ./lines.mjs, seed: 1 }');
   const { out } = await cli([file, '--json', '--no-trace']);
@@ -54,8 +54,8 @@ slow('the printed lines record an operation', async () => {
 });
 
 slow("a report has the text of `describe` and the rule's own key", async () => {
-  saved('describe.mjs', blocks('docs/stories.md', 'js')[0]);
-  saved('keys.mjs', blocks('docs/known-failures.md', 'js')[0]);
+  saved('describe.mjs', blocks('docs/programs.md', 'js')[0]);
+  saved('keys.mjs', blocks('docs/saved-failures.md', 'js')[0]);
   saved(
     'app.mjs',
     `import { createSocket } from 'node:dgram';

@@ -15,7 +15,7 @@ const commands = ['classroom', 'histories', 'lecture', 'maelstrom', 'your-raft']
   .flatMap((block) => block.trim().split('\n'));
 
 slow.each(commands)('%s', (command) => {
-  const [lesson = '', challenge = ''] = blocks('docs/lecture.md', 'yaml');
+  const [lesson = '', challenge = ''] = blocks('docs/classroom.md', 'yaml');
   writeFiles(folder, {
     'stale.edn': blocks('docs/histories.md', 'clojure')[0] ?? '',
     'week-3/1-election.yaml': lesson + challenge.replaceAll(/^(?=.)/gm, '  '),

@@ -10,7 +10,7 @@ import { blocks } from './blocks.ts';
 
 /** For each reason, the files whose examples may lack one of the two kinds. */
 const exceptions: Readonly<Record<string, readonly string[]>> = {
-  'it shows a race that needs no fault': ['docs/find-races-in-your-sql.md'],
+  'it shows a race that needs no fault': ['docs/test-your-lock.md'],
   'it has only the faults of one known failure, or shows the remedy under them': [
     'scenarios/servers/etcd-lock*.yaml',
     'scenarios/servers/etcd-no-fsync.yaml',
@@ -25,7 +25,7 @@ const exceptions: Readonly<Record<string, readonly string[]>> = {
   ],
   'its library has known bugs after a kill': ['docs/test-your-database.md'],
   'the findings and figures for that server come from this model': ['scenarios/servers/*/*.yaml'],
-  'its one program has no connection to break': ['docs/linux.md'],
+  'its one program has no connection to break': ['docs/machine.md'],
   'it has no clients, and checks only restarts': ['scenarios/servers/zookeeper.yaml'],
 };
 

@@ -7,7 +7,7 @@ import { expectShown } from '../helpers/shown.ts';
 import { slow } from '../helpers/slow.ts';
 import { blocks } from './blocks.ts';
 
-const PAGE = 'docs/questions.md';
+const PAGE = 'docs/schedules.md';
 const folder = temporaryFolder();
 
 const recipes = blocks(PAGE, 'console').map((block) => {

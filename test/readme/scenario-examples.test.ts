@@ -72,7 +72,7 @@ slow.each(examples)('scenario $number of $page passes', async ({ page, text }) =
   await run(text);
 });
 
-const steps = (readFileSync('docs/scenario-keys.md', 'utf8').match(/^\| `.*?` \|/gm) ?? [])
+const steps = (readFileSync('docs/schedules.md', 'utf8').match(/^\| `.*?` \|/gm) ?? [])
   .flatMap((cell) => cell.match(/`.*?`/g) ?? [])
   .map((step) => step.replaceAll(/[`\\]/g, ''));
 

@@ -12,7 +12,7 @@ import { cli, temporaryFolder } from '../cli/harness.ts';
 import { amount } from '../helpers/amount.ts';
 import { slow } from '../helpers/slow.ts';
 
-const PAGE = 'docs/published-flaws.md';
+const PAGE = 'docs/gallery.md';
 const page = readFileSync(PAGE, 'utf8');
 const folder = temporaryFolder();
 

@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
-const guide = readFileSync(join(import.meta.dirname, '../../docs/lecture.md'), 'utf8');
+const guide = readFileSync(join(import.meta.dirname, '../../docs/classroom.md'), 'utf8');
 
 /** The example of the guide. */
 export const election = /```yaml\n(.*?)```/s.exec(guide)?.[1] ?? '';

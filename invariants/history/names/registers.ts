@@ -1,4 +1,4 @@
-/** Names the wrong reads of registers. docs/history-reference.md explains the names. */
+/** Names the wrong reads of registers. docs/histories.md explains the names. */
 import type { Value } from '../../../sim/history/index.ts';
 import { type Model, show, valueKey } from '../model.ts';
 import { APPLIED_TWICE, DIRTY_READ, FUTURE_READ, INVENTED_VALUE } from './anomaly.ts';

@@ -2,7 +2,7 @@
 import type { Command } from 'commander';
 
 const LESSONS = 'to list the lessons, use the command view --lessons';
-const QUESTIONS = `a question is written as a scenario: see docs/questions.md; ${LESSONS}`;
+const QUESTIONS = `a question is written as a scenario: see docs/schedules.md; ${LESSONS}`;
 
 /** The scenario keys that users try as flags, each with an example. */
 const KEYS = new Map([

@@ -45,7 +45,7 @@ import type { SavedFailure } from '../save/save.ts';
 import { expectsViolation, searchFor, type Target } from '../target.ts';
 import type { SearchTotals } from '../find/totals.ts';
 
-/** The `verdict` of every command's JSON. docs/inconclusive.md describes it. */
+/** The `verdict` of every command's JSON. docs/verdicts.md describes it. */
 export interface Verdict {
   readonly outcome: 'passed' | 'failed' | 'inconclusive' | 'interrupted';
   /** The distinct violations, including those that the scenario expects. */

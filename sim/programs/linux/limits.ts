@@ -1,4 +1,4 @@
-/** The limits of one node, as listed in docs/what-runs.md. */
+/** The limits of one node, as listed in docs/machine.md. */
 import { LimitReached } from './errors.ts';
 
 const MB = 1024 * 1024;

@@ -1,4 +1,4 @@
-/** The subject of the test in docs/your-pbft.md, for each chain. */
+/** The subject of the test in docs/your-paxos-or-pbft.md, for each chain. */
 import { join } from 'node:path';
 import { subject } from '../../../sim/frontends/property/index.ts';
 import type { SubjectInput } from '../../../sim/load/run/index.ts';

@@ -107,7 +107,7 @@ slow.each(subjects)('a $behaviour $model at $level (seed 1)', async (subject) =>
 });
 
 test('the manual states each difference', () => {
-  const manual = new URL('../../../docs/history-reference.md', import.meta.url);
+  const manual = new URL('../../../docs/histories.md', import.meta.url);
   const lines = readFileSync(manual, 'utf8').split('\n');
   for (const [first, words] of DIFFERENCES.map(({ row }) => row)) {
     expect(lines.find((line) => line.startsWith(`| ${first} |`)) ?? first).toContain(words);

@@ -1,11 +1,11 @@
-/** Follows docs/your-paxos.md with the packed package. */
+/** Follows docs/your-paxos-or-pbft.md with the packed package. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { unfolded } from '../../helpers/shown.ts';
 import { quoted } from '../../own-protocol/paxos.ts';
 import { Journey } from '../install/journey.ts';
 
-const page = 'docs/your-paxos.md';
+const page = 'docs/your-paxos-or-pbft.md';
 
 test('the recipe passes a right Paxos, and finds a promise that is not stored', async () => {
   const paxos = readFileSync('test/classes/voting/paxos.ts', 'utf8');

@@ -1,4 +1,4 @@
-/** Follows docs/your-pbft.md with the packed package. */
+/** Follows docs/your-paxos-or-pbft.md with the packed package. */
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -8,7 +8,7 @@ import { blocks } from '../install/project.ts';
 const BENCH = 'test/bench/whole-class';
 
 function fileOfPage(name: string): string {
-  const block = blocks('docs/your-pbft.md', 'ts').find((one) => one.startsWith(`// ${name}`));
+  const block = blocks('docs/your-paxos-or-pbft.md', 'ts').find((one) => one.startsWith(`// ${name}`));
   if (block === undefined) throw new Error(`the page has no ${name}`);
   return block.slice(block.indexOf('\n') + 1);
 }

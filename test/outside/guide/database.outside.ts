@@ -15,7 +15,7 @@ const page = 'docs/test-your-database.md';
 const [begin = '', search = '', replay = ''] = blocks(page, 'sh');
 const [init = '', run = ''] = begin.split('\n');
 const [server = ''] = blocks(page, 'python');
-const [executable = ''] = blocks('docs/adapters.md', 'python');
+const [executable = ''] = blocks('docs/test-your-database.md', 'python');
 const [scenario = ''] = blocks(page, 'yaml');
 
 describe.skipIf(!canRun)('the guide to databases', () => {

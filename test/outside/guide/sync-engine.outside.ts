@@ -4,7 +4,7 @@ import { expectExcerpt } from '../../helpers/shown.ts';
 import { Journey, shortened } from '../install/journey.ts';
 import { blocks, checkout } from '../install/project.ts';
 
-const page = 'docs/test-your-sync-engine.md';
+const page = 'docs/test-your-database.md';
 const [installOld = '', search = '', installFixed = ''] = blocks(page, 'sh');
 const [server = '', adapter = ''] = blocks(page, 'js');
 const project = new Journey();

@@ -61,7 +61,7 @@ test('the language server of editors finds the schema by the line that init writ
 });
 
 test('every example of an import runs, and has its types under node16 and bundler', async () => {
-  const examples = [...blocks('docs/api.md', 'ts'), ...blocks('docs/search.md', 'ts')];
+  const examples = [...blocks('docs/commands.md', 'ts'), ...blocks('docs/search.md', 'ts')];
   const files = examples.map((_text, i) => `example-${i}.mts`);
   for (const [i, file] of files.entries()) project.write(file, examples[i] ?? '');
   const tsc = [tool('typescript/bin/tsc'), '--strict --target es2025 --types node', ...files].join(
@@ -91,7 +91,7 @@ test('the scenario of the guide holds', async () => {
 
 test('the commands for campaigns without a queue work, with a smaller budget', async () => {
   const lines =
-    blocks('docs/campaigns.md', 'sh')
+    blocks('docs/ci.md', 'sh')
       .join('')
       .match(/^npx (?!.*--queue).*/gm) ?? [];
   expect(lines.length).toBeGreaterThanOrEqual(3);

@@ -1,10 +1,10 @@
-/** Each way of docs/install-reference.md, in an empty folder, up to the examples of the manual. */
+/** Each way of docs/install.md, in an empty folder, up to the examples of the manual. */
 import { beforeAll, expect, test } from 'vitest';
 import { isSoak } from '../../helpers/amount.ts';
 import { RAFT_RUNS, shortened } from './journey.ts';
 import { blocks, checkout, pinned, Project, repository, tarball, tool } from './project.ts';
 
-const page = 'docs/install-reference.md';
+const page = 'docs/install.md';
 const sources = { tarball, git: '' };
 let registry = '';
 beforeAll(async () => {

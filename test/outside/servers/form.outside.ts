@@ -11,7 +11,7 @@ import { isSkipped, missingC } from '../languages/nodes.ts';
 const folder = temporaryFolder();
 const hasRedis = spawnSync('redis-server', ['--version']).status === 0;
 const missing = missingC ?? (hasRedis ? null : 'apt-get install redis-server');
-const example = blocks('docs/real-servers.md', 'text').find((text) => text.includes('form:'));
+const example = blocks('docs/services.md', 'text').find((text) => text.includes('form:'));
 const documented = parse(example ?? '') as { start: object };
 // A command that is refused deletes its unfinished trace only when the process exits.
 let runs = 0;
@@ -59,7 +59,7 @@ describe.skipIf(isSkipped('forming a cluster', missing))('the commands of form',
   });
 });
 
-const ofPostgres = blocks('docs/real-servers.md', 'text').find((text) => text.includes('initdb'));
+const ofPostgres = blocks('docs/services.md', 'text').find((text) => text.includes('initdb'));
 const postgres = parse(ofPostgres ?? '') as { run: string; start: object };
 const lacksPostgres = missingC ?? (existsSync(postgres.run) ? null : 'apt-get install postgresql');
 
@@ -80,7 +80,7 @@ const lacksEtcd = missingC ?? (hasEtcd ? null : 'apt-get install etcd-server');
 test.skipIf(isSkipped('a cluster of etcd', lacksEtcd))(
   "the manual's cluster of etcd becomes healthy",
   async () => {
-    const [scenario = ''] = blocks('docs/real-servers.md', 'yaml');
+    const [scenario = ''] = blocks('docs/services.md', 'yaml');
     const [code, text] = await run({}, parse(scenario) as object);
     expect(code, text).toBe(0);
   },

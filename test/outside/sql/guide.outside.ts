@@ -9,7 +9,7 @@ import { hasServer } from './server.ts';
 
 useMemoryForFiles();
 
-const page = 'docs/find-races-in-your-sql.md';
+const page = 'docs/test-your-lock.md';
 const env = { SCHISM_SEED: '1', TMPDIR: tmpdir() };
 
 test.skipIf(!hasServer)('it leads from a failing test to a passing one', async () => {

@@ -1,4 +1,4 @@
-/** The resource limits of one process, as listed in docs/what-runs.md. See also `../heap.ts`. */
+/** The resource limits of one process, as listed in docs/machine.md. See also `../heap.ts`. */
 const MB = 1024 * 1024;
 
 export const limits = {

@@ -1,4 +1,4 @@
-/** How to run an installed executable as a server. docs/real-servers.md is the guide. */
+/** How to run an installed executable as a server. docs/services.md is the guide. */
 
 /** One machine of the server's cluster. */
 export interface ServerNode<Options = Readonly<Record<string, unknown>>> {

@@ -1,4 +1,4 @@
-/** The Multi-Paxos, connected as docs/your-paxos.md teaches. */
+/** The Multi-Paxos, connected as docs/your-paxos-or-pbft.md teaches. */
 import type { Host, HostedNode } from 'schism';
 import { MultiPaxos } from '../paxos/paxos.ts';
 import type { Message } from '../paxos/types.ts';

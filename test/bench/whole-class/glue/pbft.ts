@@ -1,4 +1,4 @@
-/** The PBFT, connected as docs/your-pbft.md teaches. */
+/** The PBFT, connected as docs/your-paxos-or-pbft.md teaches. */
 import type { Host, HostedNode } from 'schism';
 import type { Signature } from 'schism/engine';
 import { Pbft } from '../pbft/pbft.ts';

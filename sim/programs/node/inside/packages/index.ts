@@ -1,4 +1,4 @@
-/** The few published packages that get special treatment; docs/what-runs.md lists them. */
+/** The few published packages that get special treatment; docs/machine.md lists them. */
 import { running } from '../../runtime.ts';
 import { normalize } from '../net/arguments.ts';
 import { perProcess } from '../overlay.ts';
