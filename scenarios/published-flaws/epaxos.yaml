@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-# For `schism search`; see docs/gallery.md.
+# For `schism search`; see README.md.
 name: EPaxos as published
 protocol: ./epaxos.ts
 cluster_config: { nodes: 3 }

@@ -5,7 +5,7 @@
  * it and sends a commit. Three commits make it final. The flaw needs no lie, so this model has no
  * signatures, trusts every message and tolerates only crashes.
  *
- * The flaw and its fix are in `mayPrepare` and `blockToPropose`. See docs/gallery.md.
+ * The flaw and its fix are in `mayPrepare` and `blockToPropose`. See README.md.
  */
 import { agreement } from 'schism/engine';
 import type { Effects, Invariant, Monitor, Protocol } from 'schism/engine';

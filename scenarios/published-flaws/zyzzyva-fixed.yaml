@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-# For `schism search`; see docs/gallery.md.
+# For `schism search`; see README.md.
 name: Zyzzyva with its fix
 protocol: ./zyzzyva.ts
 cluster_config: { nodes: 4 }

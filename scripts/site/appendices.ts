@@ -5,18 +5,19 @@ import { tracesIn } from '../../sim/cli/list/traces.ts';
 
 /** Markdown, by the path of the page; its links are followed like the page's own. */
 export const appendices: Readonly<Record<string, (root: string) => string>> = {
-  'docs/architecture.md': simFolders,
+  'CONTRIBUTING.md': simFolders,
   'docs/scenarios.md': protocolFolders,
   'traces/README.md': regressionTraces,
 };
 
 /** The package has only some of these READMEs, so only the site links to all of them. */
 function simFolders(root: string): string {
-  const links = readdirSync(join(root, 'sim'), { recursive: true, encoding: 'utf8' })
-    .filter((name) => existsSync(join(root, 'sim', name, 'README.md')))
-    .map((name) => name.replaceAll(sep, '/'))
-    .map((name) => `- [sim/${name}](../sim/${name})\n`);
-  return `\n## All folders\n\n${links.join('')}`;
+  const links = ['', ...readdirSync(join(root, 'sim'), { recursive: true, encoding: 'utf8' })]
+    .map((name) => join('sim', name))
+    .filter((folder) => existsSync(join(root, folder, 'README.md')))
+    .map((folder) => folder.replaceAll(sep, '/'))
+    .map((folder) => `- [${folder}](${folder})\n`);
+  return `\n## The simulator's folders\n\n${links.join('')}`;
 }
 
 function protocolFolders(root: string): string {

@@ -1,4 +1,4 @@
-/** The gallery of published flaws: each run is as its page says, and each fix removes the flaw. */
+/** The published flaws: each run is as their README says, and each fix removes the flaw. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { assert, describe, expect, test } from 'vitest';
@@ -12,7 +12,7 @@ import { cli, temporaryFolder } from '../cli/harness.ts';
 import { amount } from '../helpers/amount.ts';
 import { slow } from '../helpers/slow.ts';
 
-const PAGE = 'docs/gallery.md';
+const PAGE = 'scenarios/published-flaws/README.md';
 const page = readFileSync(PAGE, 'utf8');
 const folder = temporaryFolder();
 
@@ -31,7 +31,7 @@ describe.each([
 
   test('its shrunk run prints the lines that the page quotes', async () => {
     const { code, out } = await cli(['run', `${stem}-shrunk.yaml`, '--out', file, '--no-html']);
-    const quoted = /```text\n([^]*?)\n```/.exec(page.slice(page.indexOf(`${stem}.ts`)))?.[1];
+    const quoted = /```text\n([^]*?)\n```/.exec(page.slice(page.indexOf(`(${name}.ts)`)))?.[1];
     assert(quoted);
     for (const line of quoted.split('\n')) expectExcerpt(PAGE, `${line}\n`, out);
     expect(code).toBe(0);

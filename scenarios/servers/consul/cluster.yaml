@@ -11,7 +11,7 @@ programs:
         # Timeouts and thresholds are low, so that a short run has elections and snapshots.
         /run/consul.hcl: |
           server = true
-          # Without this, a search keeps finding the empty file node-id; see docs/gallery.md.
+          # Without this, a search keeps finding the empty file node-id; see bugs.md.
           node_id = "00000000-0000-0000-0000-00000000000{{index}}"
           bootstrap_expect = {{count}}
           data_dir = "/data"

@@ -9,7 +9,7 @@ programs:
     count: 3
     start:
       args: [server.py, /data, '{{host}}', '{{#peers}}{{host}}{{/peers}}']
-      # Without this, a search keeps finding the empty journal; see docs/gallery.md.
+      # Without this, a search keeps finding the empty journal; see bugs.md.
       env: { REMOVE_EMPTY_JOURNAL: 'yes' }
       ready: [{ port: 21380 }]
       hides_peers: true
