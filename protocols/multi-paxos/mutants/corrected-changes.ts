@@ -1,4 +1,4 @@
-/** Bugs that this implementation once had in changes of acceptors, and in catching up. */
+/** Bugs in changes of acceptors, and in catching up. */
 import { overrideEffects } from '../../common/index.ts';
 import { isProposer } from '../configuration.ts';
 import type { MultiPaxos } from '../index.ts';

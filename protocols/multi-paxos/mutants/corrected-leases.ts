@@ -1,4 +1,4 @@
-/** Holes that this implementation once had in its master lease: Paxos Made Live §5.2. */
+/** Holes in the master lease: Paxos Made Live §5.2. */
 import type { NodeId } from '../../../sim/engine/index.ts';
 import { LINEARIZABLE, n1Leads, UNTIL_0_12, type MultiPaxosMutant } from './mutant.ts';
 

@@ -1,4 +1,4 @@
-/** Bugs of progress that this implementation has had. */
+/** Bugs of progress. */
 import {
   committed,
   delivered,

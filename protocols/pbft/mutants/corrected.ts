@@ -1,4 +1,4 @@
-/** Real bugs of safety, each of which was found in this implementation. */
+/** Bugs of safety. */
 import {
   AGREEMENT,
   committed,
