@@ -1,23 +1,31 @@
 /** A user's own state machine, starting from the example in docs/own-protocol.md. */
 import * as fc from 'fast-check';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { scenarios, schedules } from '../../sim/frontends/property/index.ts';
 import { subject, type ProtocolModule } from '../../sim/load/run/index.ts';
 import { runScenario } from '../../sim/trace/index.ts';
 import { cli, temporaryFolder } from './harness.ts';
-import { expectExcerpt } from '../helpers/shown.ts';
+import { excerptLike } from '../helpers/shown.ts';
 import { slow } from '../helpers/slow.ts';
-import { blocks } from '../readme/blocks.ts';
+import { quoted } from '../own-protocol/paxos.ts';
 
 const folder = temporaryFolder();
-const PAGE = 'docs/own-protocol.md';
-const manual = readFileSync(join(import.meta.dirname, '../..', PAGE), 'utf8');
-const [seats = '', yaml = ''] = Array.from(
-  manual.matchAll(/```\w+\n(.*?)```/gs),
-  ([, code]) => code,
-);
+const seats = quoted('seats.ts');
+const yaml = quoted('seats.yaml');
+
+const READS_THE_CLOCK = `\
+✗ state-machine/deterministic: apply is not deterministic: n1 and n2 applied book seat=1 who=c1 \
+to the same state, and got different states. It reads the clock (Date): \
+let the client put such values into the command.
+…
+  341 ms  ▶ n2 → n1 AppendEntriesReply term=1 ok match=2: n1 commits entry 2 of term 1
+            at n1, after command 1, state.bookedAt is 1767225600340
+…
+  360 ms  ▶ n1 → n2 AppendEntries term=1 prev=2/1 +0 commit=2: n2 commits entry 2 of term 1
+            at n2, after command 1, state.bookedAt is 1767225600359
+`;
 
 /** The example under another name, with one piece of its code replaced. */
 function variant(name: string, from = '', to = '', more = ''): string {
@@ -32,7 +40,7 @@ slow('a clock in apply is found, explained, shrunk and replayed', async () => {
   const file = variant('clock', 'state.sold++;', 'state.sold++; state.bookedAt = Date.now();');
   const { code, out } = await cli(['search', file, '-s', '1', '-n', '50', '-j', '1', '-o', folder]);
   expect(code).toBe(1);
-  expectExcerpt(PAGE, blocks(PAGE, 'text').join(''), out);
+  expect(excerptLike(READS_THE_CLOCK, out)).toBe(READS_THE_CLOCK);
   expect((await cli(['replay', join(folder, 'clock-1.msgpack')])).out).toContain('the same run');
 });
 

@@ -1,4 +1,4 @@
-/** The functions that docs/your-raft.md shows are compiled and run, and their reports are read. */
+/** The examples of docs/your-raft.md are compiled and run, and their reports are read. */
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -6,40 +6,21 @@ import { expect, test } from 'vitest';
 import { checkServer, withReport } from '../../sim/programs/cluster/reports/raft-state.ts';
 import { scan } from '../../sim/programs/cluster/reports/scan.ts';
 import { cli, main, temporaryFolder } from '../cli/harness.ts';
+import { blocks } from '../readme/blocks.ts';
 import { briefSearch } from './brief-search.ts';
 
 const folder = temporaryFolder();
-const page = readFileSync(join(import.meta.dirname, '../../docs/your-raft.md'), 'utf8');
-const shown = (language: string) => page.split(`\`\`\`${language}\n`)[1]?.split('```')[0] ?? '';
+const page = 'docs/your-raft.md';
+const shipped = (file: string) => readFileSync(join('scenarios/programs/raft', file), 'utf8');
 
 // Each reports an empty log, two entries, another second entry, and no change.
 const programs = [
-  {
-    tool: 'go',
-    file: 'main.go',
-    command: 'go run main.go',
-    text: `package main
-      import ("encoding/json"; "log")
-      ${shown('go')}
-      func main() {
-        report("follower", 0, 0, nil, 1)
-        report("follower", 1, 0, []Entry{{1, "5"}, {1, "6"}}, 1)
-        report("leader", 2, 1, []Entry{{1, "5"}, {2, "7"}}, 2)
-        report("leader", 2, 2, []Entry{{1, "5"}, {2, "7"}}, 3)
-      }`,
-  },
+  { tool: 'go', file: 'report.go', command: 'go run report.go', text: shipped('report.go') },
   {
     tool: 'rustc',
-    file: 'main.rs',
-    command: 'rustc -o rust main.rs && ./rust',
-    text: `${shown('rust')}
-      fn main() {
-        let e = |term, command| Entry { term, command };
-        report("follower", 0, 0, &[], 1);
-        report("follower", 1, 0, &[e(1, 5), e(1, 6)], 1);
-        report("leader", 2, 1, &[e(1, 5), e(2, 7)], 2);
-        report("leader", 2, 2, &[e(1, 5), e(2, 7)], 3);
-      }`,
+    file: 'report.rs',
+    command: 'rustc -o rust report.rs && ./rust',
+    text: shipped('report.rs'),
   },
   {
     tool: 'python3',
@@ -47,7 +28,7 @@ const programs = [
     command: 'python3 main.py',
     text: [
       'import json, sys',
-      shown('python'),
+      blocks(page, 'python')[0],
       'e = lambda term, command: {"term": term, "command": command}',
       'report("follower", 0, 0, [], 1)',
       'report("follower", 1, 0, [e(1, 5), e(1, 6)], 1)',
@@ -55,21 +36,7 @@ const programs = [
       'report("leader", 2, 2, [e(1, 5), e(2, 7)], 3)',
     ].join('\n'),
   },
-  {
-    tool: 'javac',
-    file: 'Main.java',
-    command: 'java Main.java',
-    text: `import java.util.*;
-      public class Main {
-        ${shown('java')}
-        public static void main(String[] args) {
-          report("follower", 0, 0, List.of(), 1);
-          report("follower", 1, 0, List.of(new Entry(1, 5), new Entry(1, 6)), 1);
-          report("leader", 2, 1, List.of(new Entry(1, 5), new Entry(2, 7)), 2);
-          report("leader", 2, 2, List.of(new Entry(1, 5), new Entry(2, 7)), 3);
-        }
-      }`,
-  },
+  { tool: 'javac', file: 'Report.java', command: 'java Report.java', text: shipped('Report.java') },
 ];
 
 for (const { tool, file, command, text } of programs) {
@@ -90,8 +57,8 @@ for (const { tool, file, command, text } of programs) {
   });
 }
 
-const [, server = '', , scenario = ''] =
-  page.split('### A whole example')[1]?.split(/```\w*\n/) ?? [];
+const server = shipped('server.py');
+const scenario = blocks(page, 'yaml').find((one) => one.includes('server.py')) ?? '';
 const forgetful = server.replace(/.*os\.rename.*\n/, '');
 
 function write(source: string, more = '') {

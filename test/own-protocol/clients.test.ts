@@ -37,10 +37,7 @@ slow('a search sends the requests of the entry', async () => {
   symlinkSync(resolve('node_modules/zod'), join(folder, 'node_modules/zod'), 'junction');
   const alarm = "if (command.type === 'compact') throw new Error('asked to compact');";
   write('alarm.mjs', store.replace('const last', `${alarm} const last`));
-  const { out } = await searched(
-    'entry',
-    quoted('store-entry.mjs', 'docs/own-protocol.md').replace('./store', './alarm'),
-  );
+  const { out } = await searched('entry', quoted('store-entry.mjs').replace('./store', './alarm'));
   expect(out).toContain('asked to compact');
 });
 

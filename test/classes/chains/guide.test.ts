@@ -1,4 +1,4 @@
-/** The two chains are connected as docs/your-paxos-or-pbft.md shows, and pass a few values of its test. */
+/** The chains are connected as docs/your-paxos-or-pbft.md shows, and pass its test. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
@@ -8,7 +8,9 @@ import { slow } from '../../helpers/slow.ts';
 import { CHAINS, clusterOf } from './cluster.ts';
 
 test("each snippet of the guide's section is a part of a `createNode`", () => {
-  const [, section = ''] = readFileSync('docs/your-paxos-or-pbft.md', 'utf8').split('## Tendermint and');
+  const [, section = ''] = readFileSync('docs/your-paxos-or-pbft.md', 'utf8').split(
+    '## Tendermint and',
+  );
   const unindented = (text: string): string => text.replaceAll(/^ +/gm, '');
   const snippets = Array.from(section.matchAll(/```ts\n(.*?)```/gs), ([, code = '']) => code);
   const sourceOf = (chain: string): string =>

@@ -14,7 +14,9 @@ test('the recipe passes a right Paxos, and finds a promise that is not stored', 
   await project.run('npm install --save-dev vitest fast-check');
   project.write('paxos/paxos.ts', paxos);
   project.write('paxos/node.ts', quoted('paxos/node.ts', page));
-  project.write('paxos/paxos.test.ts', quoted('paxos/paxos.test.ts', page));
+  project.write('paxos/paxos.test.ts', quoted('consensus/raft.test.ts', 'docs/your-class.md'));
+  project.edit('paxos/paxos.test.ts', './consensus/node.ts', './paxos/node.ts');
+  project.edit('paxos/paxos.test.ts', / *workload: .*\n/, '');
   project.shorten('paxos/paxos.test.ts', 20);
   expect(await project.run('npx --no vitest run paxos')).toContain('2 passed (2)');
 

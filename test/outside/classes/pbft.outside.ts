@@ -8,7 +8,9 @@ import { blocks } from '../install/project.ts';
 const BENCH = 'test/bench/whole-class';
 
 function fileOfPage(name: string): string {
-  const block = blocks('docs/your-paxos-or-pbft.md', 'ts').find((one) => one.startsWith(`// ${name}`));
+  const block = blocks('docs/your-paxos-or-pbft.md', 'ts').find((one) =>
+    one.startsWith(`// ${name}`),
+  );
   if (block === undefined) throw new Error(`the page has no ${name}`);
   return block.slice(block.indexOf('\n') + 1);
 }

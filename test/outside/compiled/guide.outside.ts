@@ -1,12 +1,19 @@
-/** "Test your core" is followed in each language, with the packed package in an empty folder. */
+/** docs/wasm.md is followed in each language, with the packed package in an empty folder. */
 import { beforeAll, expect, test } from 'vitest';
 import { debianRust, missingFor, missingGo } from '../../../scripts/wasm/toolchains.ts';
 import { Journey } from '../install/journey.ts';
 import { checkout } from '../install/project.ts';
 import { amount } from '../../helpers/amount.ts';
 
-const [beginning = '', ...sections] = checkout.read('docs/wasm.md').split(/^## /m);
+const ELECTION = 'scenarios/compiled/election';
+const [beginning = '', ...sections] = ['docs/wasm.md', `${ELECTION}/README.md`].flatMap((page) =>
+  checkout.read(page).split(/^## /m),
+);
 const sectionOn = (title: string) => sections.find((one) => one.startsWith(`${title}\n`)) ?? '';
+
+/** The page has the files of Rust, and the package has these folders. */
+const FOLDERS: Readonly<Record<string, string>> = { 'Rust with tokio': 'tokio', C: 'c', Go: 'go' };
+const SOURCES: Readonly<Record<string, string>> = { C: 'vote.c', Go: 'vote.go' };
 
 const rust = missingFor('rust');
 const missing = {
@@ -32,6 +39,14 @@ function writeFiles(part: string): string {
   return commands.trim().replaceAll('wasm32-wasip1', debianRust.target);
 }
 
+/** Puts the files of one language into the project; returns the commands that build them. */
+async function writeExample(title: string): Promise<string> {
+  const folder = FOLDERS[title];
+  if (folder !== undefined)
+    await project.run(`cp -R node_modules/schism/${ELECTION}/${folder}/. .`);
+  return writeFiles(sectionOn(title));
+}
+
 function build(commands: string): Promise<string> {
   const env = commands.startsWith('cargo') ? debianRust.env : { GOTOOLCHAIN: 'local' };
   return project.run(`set -e\n${commands}`, 0, env);
@@ -48,11 +63,13 @@ for (const [title, remedy] of Object.entries(missing)) {
     `the module in ${title} has two leaders until it is fixed`,
     async () => {
       const search = writeFiles(beginning);
-      await build(writeFiles(sectionOn(title)));
+      const commands = await writeExample(title);
+      await build(commands);
       const found = await project.run(search, 1);
       expect(found).toContain('✗ core/one-leader-an-epoch: ');
       await expectReplay(found);
-      await build(writeFiles(sectionOn(title).replace('// fix: ', '')));
+      project.edit(SOURCES[title] ?? 'src/lib.rs', '// fix: ', '');
+      await build(commands);
       expect(await project.run(`${search} --runs ${amount(100, 500)} --jobs 2`)).toContain(
         'no violation',
       );
@@ -62,7 +79,7 @@ for (const [title, remedy] of Object.entries(missing)) {
 
 /** What a run says of a core of this folder, built in the place of the page's. */
 async function runInstead(title: string, file: string, own: string): Promise<string> {
-  const commands = writeFiles(sectionOn(title));
+  const commands = await writeExample(title);
   project.write(file, checkout.read(`test/outside/compiled/${own}`));
   writeFiles(beginning.replace('seed: 1', 'seed: 1\nworkload: { clients: 3 }'));
   await build(commands);

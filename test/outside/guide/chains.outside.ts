@@ -1,4 +1,4 @@
-/** The right Tendermint and HotStuff pass the test of docs/your-paxos-or-pbft.md in a new project. */
+/** Tendermint and HotStuff pass the test of docs/your-paxos-or-pbft.md in a new project. */
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -8,7 +8,8 @@ import { blocks } from '../install/project.ts';
 test.each(['tendermint', 'hotstuff'])(
   '%s passes 1,000 values with lies, and 200 without',
   async (chain) => {
-    let source = blocks('docs/your-paxos-or-pbft.md', 'ts').find((one) => one.includes('fc.assert')) ?? '';
+    let source =
+      blocks('docs/your-paxos-or-pbft.md', 'ts').find((one) => one.includes('fc.assert')) ?? '';
     for (const [find, replace] of [
       ['./pbft/node.ts', `./chain/${chain}-node.ts`],
       ['numRuns: 200', 'numRuns: byzantine ? 1000 : 200'],
