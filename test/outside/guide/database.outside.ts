@@ -1,9 +1,9 @@
-/** "Test your own database" is followed step by step, with the packed package and PySyncObj. */
+/** The guide to databases is followed step by step, with the packed package and PySyncObj. */
 import { spawnSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
 import { expectExcerpt, NUMBERS_AND_PADDING } from '../../helpers/shown.ts';
 import { Journey } from '../install/journey.ts';
-import { blocks } from '../install/project.ts';
+import { blocks, checkout } from '../install/project.ts';
 
 const canRun =
   process.platform === 'linux' &&
@@ -14,8 +14,8 @@ if (!canRun) console.warn('the guide to databases is skipped: apt-get install py
 const page = 'docs/test-your-database.md';
 const [begin = '', search = '', replay = ''] = blocks(page, 'sh');
 const [init = '', run = ''] = begin.split('\n');
-const [server = ''] = blocks(page, 'python');
-const [executable = ''] = blocks('docs/test-your-database.md', 'python');
+const EXAMPLES = 'scenarios/servers/guide';
+const server = checkout.read(`${EXAMPLES}/server.py`);
 const [scenario = ''] = blocks(page, 'yaml');
 
 describe.skipIf(!canRun)('the guide to databases', () => {
@@ -29,11 +29,11 @@ describe.skipIf(!canRun)('the guide to databases', () => {
   });
 
   test('the search shrinks a stale read, and its trace replays', async () => {
-    project.write('database/server.py', server);
+    await project.run(`cp node_modules/schism/${EXAMPLES}/server.py database/`);
     project.write('database/cluster.yaml', scenario);
     const report = await project.run(search, 1);
     expect(report).toMatch(/✗ workload\/register[^]*→ \d requests?/);
-    expectExcerpt(page, blocks(page, 'text').join(''), report, NUMBERS_AND_PADDING);
+    expectExcerpt(page, blocks(page, 'text')[0] ?? '', report, NUMBERS_AND_PADDING);
     expect(await project.run(replay)).toContain('the same run');
   });
 
@@ -41,7 +41,7 @@ describe.skipIf(!canRun)('the guide to databases', () => {
     const [added = '', kept = ''] =
       blocks(page, 'diff')[0]?.replaceAll(/^./gm, '').split('\n') ?? [];
     project.write('database/server.py', server.replace(kept, [added, kept].join('\n')));
-    project.write('database/adapter.py', executable);
+    await project.run(`cp node_modules/schism/${EXAMPLES}/adapter.py database/`);
     project.write('database/cluster.yaml', scenario.replace('adapter.ts', 'adapter.py'));
     await project.run('chmod +x database/adapter.py');
     expect(await project.run(search)).toContain('no violation');

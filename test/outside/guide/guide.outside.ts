@@ -1,4 +1,4 @@
-/** "Test your own service" is followed step by step, with the packed package. */
+/** "Test your service" is followed step by step, with the packed package. */
 import { expect, test } from 'vitest';
 import { amount } from '../../helpers/amount.ts';
 import { expectExcerpt } from '../../helpers/shown.ts';

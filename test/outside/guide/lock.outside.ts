@@ -1,4 +1,4 @@
-/** "Test a lock, a lease or a job" is followed step by step, with the packed package. */
+/** The guide to locks is followed step by step, with the packed package. */
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
@@ -14,9 +14,11 @@ const [install = '', run = ''] = blocks(page, 'sh');
 /** The guide names it. Its first run fails. */
 const SEED = 'SCHISM_SEED=2';
 
-const linesOf = (language: string) => blocks(page, language).join('').trimEnd().split('\n');
+const [excerpt = ''] = blocks(page, 'text');
+const [diff = ''] = blocks(page, 'diff');
 const changed = (sign: string) =>
-  linesOf('diff')
+  diff
+    .split('\n')
     .filter((line) => line.startsWith(sign))
     .map((line) => line.slice(1))
     .join('\n');
@@ -25,7 +27,10 @@ async function guideProject(): Promise<Journey> {
   const project = new Journey();
   await project.run('npm init -y');
   await project.run(install);
-  for (const text of blocks(page, 'js')) project.write(/\S+\.mjs/.exec(text)?.[0] ?? '', text);
+  for (const text of blocks(page, 'js')) {
+    const name = /^\/\/ (\S+\.mjs)/.exec(text)?.[1];
+    if (name !== undefined) project.write(name, text);
+  }
   return project;
 }
 
@@ -46,7 +51,7 @@ test('a token that is checked before an await fails, and the fix passes', async 
   );
 
   const report = await project.run(`${SEED} ${run}`, 1);
-  expectExcerpt(page, blocks(page, 'text').join(''), report);
+  expectExcerpt(page, excerpt, report);
   await expectPageAtWrongStep(join(project.folder, 'out/job-2.html'));
 
   project.edit('job.mjs', changed('-'), changed('+'));

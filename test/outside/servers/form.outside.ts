@@ -59,12 +59,27 @@ describe.skipIf(isSkipped('forming a cluster', missing))('the commands of form',
   });
 });
 
-const ofPostgres = blocks('docs/services.md', 'text').find((text) => text.includes('initdb'));
-const postgres = parse(ofPostgres ?? '') as { run: string; start: object };
+const PRIMARY_AND_STANDBY = String.raw`
+run: /usr/lib/postgresql/15/bin/postgres
+count: 2
+start:
+  env: { PGDATA: /data/pg, PGUSER: postgres, PATH: '/usr/lib/postgresql/15/bin:/usr/bin' }
+  files: { /data/hba.conf: "host all,replication all all trust\n" }
+  init:
+    - - sh
+      - -c
+      - |
+        {{#first}}initdb -U postgres --no-sync --wal-segsize=1{{/first}}
+        {{#rest}}until pg_basebackup -h {{first_host}} -D $PGDATA -R -N -c fast; do sleep 1; done{{/rest}}
+  args: [-h, '*', -k, /tmp, --hba_file=/data/hba.conf, --shared_buffers=2MB, --recovery_init_sync_method=syncfs]
+  form: [[sh, -c, 'psql -h localhost -c "create table s (v int)"']]
+  ready: [{ port: 5432 }]
+`;
+const postgres = parse(PRIMARY_AND_STANDBY) as { run: string; start: object };
 const lacksPostgres = missingC ?? (existsSync(postgres.run) ? null : 'apt-get install postgresql');
 
 test.skipIf(isSkipped('a cluster of Postgres', lacksPostgres))(
-  "the manual's standby of Postgres gets the table of its primary",
+  'a standby of Postgres gets the table of its primary',
   async () => {
     const { form } = postgres.start as { form: unknown[] };
     const query = "until psql -h localhost -c 'select * from s'; do sleep 1; done";
@@ -80,8 +95,8 @@ const lacksEtcd = missingC ?? (hasEtcd ? null : 'apt-get install etcd-server');
 test.skipIf(isSkipped('a cluster of etcd', lacksEtcd))(
   "the manual's cluster of etcd becomes healthy",
   async () => {
-    const [scenario = ''] = blocks('docs/services.md', 'yaml');
-    const [code, text] = await run({}, parse(scenario) as object);
+    const scenario = blocks('docs/services.md', 'yaml').find((text) => text.includes('start:'));
+    const [code, text] = await run({}, parse(scenario ?? '') as object);
     expect(code, text).toBe(0);
   },
 );

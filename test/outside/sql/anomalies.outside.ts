@@ -14,7 +14,7 @@ import { useMemoryForFiles } from '../in-memory.ts';
 
 useMemoryForFiles();
 
-/** The strictest level at which each occurs; docs/test-your-lock.md has this table. */
+/** The strictest level at which each occurs. */
 const STRICTEST: Readonly<Record<string, string>> = {
   G0: 'no transaction',
   G1a: 'no transaction',
