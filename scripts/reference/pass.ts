@@ -85,29 +85,20 @@ const CHECKS: Readonly<Record<string, readonly string[]>> = {
     handlersDoNotThrow.id,
     'programs/no-uncaught-error',
   ],
-  "Raft's five invariants, if nodes show [its fields](your-raft.md#the-fields)": [
-    'raft/state-machine-safety',
-  ],
+  "Raft's five invariants": ['raft/state-machine-safety'],
   'nodes agree on their `decisions`': ['consensus/agreement'],
-  'what clients saw is linearizable, if the test has clients': [
-    'history/linearizable',
-    'programs/linearizable',
-  ],
+  'what clients saw is linearizable': ['history/linearizable', 'programs/linearizable'],
   'every operation of a client ends after the faults': ['programs/operations-end'],
   'a restarted program stays up': ['programs/comes-back'],
   'the cluster [commits again](liveness.md) after the faults': [
     'raft/liveness',
     'liveness/every-member-decides',
   ],
-  'promises and [votes](class-reference.md#votes) follow the rules of Paxos': ['consensus/voting'],
-  'a replica casts [one vote](class-reference.md#one-vote) in a view': ['consensus/one-vote'],
-  'a Raft confirms only [committed writes](class-reference.md#answers-to-clients)': [
-    'raft/confirmed-write-committed',
-  ],
-  'votes respect [the locks](class-reference.md#locks) of Tendermint or HotStuff': [
-    'consensus/locks',
-  ],
-  'replicas hold [the same data](class-reference.md#the-applied-data)': ['consensus/same-data'],
+  'promises and votes follow the rules of Paxos': ['consensus/voting'],
+  'a replica casts one vote in a view': ['consensus/one-vote'],
+  'a Raft confirms only committed writes': ['raft/confirmed-write-committed'],
+  'votes respect the locks of Tendermint or HotStuff': ['consensus/locks'],
+  'replicas hold the same data': ['consensus/same-data'],
 };
 
 async function checkRows(): Promise<Row[]> {
