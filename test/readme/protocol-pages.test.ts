@@ -1,20 +1,42 @@
-/** The example on the page of each consensus protocol fails and passes as the page says. */
+/** The manual's search for a mutant fails and passes as it says, for each consensus protocol. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { amount } from '../helpers/amount.ts';
 import { slow } from '../helpers/slow.ts';
+import { blocks } from './blocks.ts';
 
 const folder = temporaryFolder();
 
-slow.each(['raft', 'multi-paxos', 'pbft'])('the page of %s finds its mutant', async (name) => {
-  const page = readFileSync(`docs/${name}.md`, 'utf8');
-  const scenario = /```yaml\n([^]*?)```/.exec(page)?.[1] ?? '';
-  const command = /```sh\nnpx --no schism (.*)/.exec(page)?.[1] ?? '';
-  const invariant = /reports a violation of `(.*?)`/.exec(page)?.[1];
+const PAGE = 'docs/protocols.md';
+const page = readFileSync(PAGE, 'utf8');
+const command = /```sh\nnpx --no schism (.*)/.exec(page)?.[1] ?? '';
+
+const PAXOS = `protocol: multi-paxos
+cluster_config: { nodes: 3 }
+mutants: [paxos-p1-ignores-accepted]
+seed: 1
+`;
+const PBFT = `protocol: pbft
+cluster_config: { nodes: 4 }
+network_assumptions: { byzantine: true }
+workload: { clients: 2 }
+mutants: [pbft-quorum-2f]
+seed: 1
+`;
+
+slow.each([
+  {
+    name: 'raft',
+    scenario: blocks(PAGE, 'yaml')[0] ?? '',
+    invariant: /reports a violation of `(.*?)`/.exec(page)?.[1],
+  },
+  { name: 'multi-paxos', scenario: PAXOS, invariant: 'multi-paxos/agreement' },
+  { name: 'pbft', scenario: PBFT, invariant: 'pbft/agreement' },
+])('the search finds a mutant of $name', async ({ name, scenario, invariant }) => {
   const file = join(folder, `${name}.yaml`);
-  const args = command.split(' ').map((word) => (word === `${name}.yaml` ? file : word));
+  const args = command.split(' ').map((word) => (word === 'raft.yaml' ? file : word));
 
   writeFileSync(file, scenario);
   const failed = await cli([...args, '--out', folder]);

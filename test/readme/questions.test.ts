@@ -16,7 +16,8 @@ const recipes = blocks(PAGE, 'console').map((block) => {
 });
 
 test('each of the three protocols has a recipe', () => {
-  const protocols = blocks(PAGE, 'yaml').map((text) => /^protocol: (.*)/m.exec(text)?.[1]);
+  const questions = blocks(PAGE, 'yaml').filter((text) => /^name: .*\?$/m.test(text));
+  const protocols = questions.map((text) => /^protocol: (.*)/m.exec(text)?.[1]);
   expect(protocols).toEqual(['multi-paxos', 'raft', 'pbft']);
   expect(recipes).toHaveLength(3);
 });

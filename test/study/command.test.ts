@@ -3,6 +3,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { cli, cliProcess, temporaryFolder } from '../cli/harness.ts';
+import { expectShown } from '../helpers/shown.ts';
 import { slow } from '../helpers/slow.ts';
 import { blocks } from '../readme/blocks.ts';
 import { exact, study, studyJson } from './harness.ts';
@@ -119,7 +120,16 @@ slow('two threads give the result of one', async () => {
   expect(cliProcess([...args, '2'])).toMatchObject({ out, err: '' });
 });
 
-slow.each(blocks('docs/studies.md', 'sh'))('the manual: %s', async (command) => {
+slow("the manual's first study prints its table", async () => {
+  const [command = '', ...shown] = blocks('docs/studies.md', 'console')[0]?.split('\n') ?? [];
+  const { code, out } = await cli([...command.split(' ').slice(4), '--jobs', '1', '--no-trace']);
+  expect(code, out).toBe(0);
+  expectShown('docs/studies.md', shown.join('\n'), out);
+});
+
+const manual = blocks('docs/studies.md', 'sh').flatMap((block) => block.trim().split('\n'));
+
+slow.each(manual)('the manual: %s', async (command) => {
   const args = command
     .replace(/ --runs.*/s, '')
     .replaceAll("'", '')

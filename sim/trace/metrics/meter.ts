@@ -1,4 +1,4 @@
-/** Measures the figures of one run. docs/commands.md defines them. */
+/** Measures the figures of one run. docs/studies.md defines them. */
 import type { Completion, EventRecord, LogEvent, Observer } from '../../engine/index.ts';
 import type { SendRecord, World, WorldView } from '../../engine/index.ts';
 import { distributionOf, percentile, type Distribution } from './distribution.ts';
