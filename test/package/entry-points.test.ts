@@ -1,14 +1,14 @@
 /** What is imported by the package's name: protocols with other rules, and `search`. */
-import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, globSync, readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { search } from 'schism';
 import { paperRules, raft } from 'schism/protocols/raft';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
 import { subject, type ProtocolModule } from '../../sim/load/run/subject.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
-import { temporaryFolder } from '../cli/harness.ts';
+import { cli, temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
 
 const out = temporaryFolder();
@@ -47,6 +47,8 @@ test("Raft with one rule changed is caught by Raft's invariants", () => {
 });
 
 const reference = readFileSync('docs/generated/exports.md', 'utf8');
+const examples = globSync('docs/examples/*.mts');
+const shown = ['docs/commands.md', ...examples].map((file) => readFileSync(file, 'utf8')).join('');
 
 test.each(Object.keys(manifest.exports).filter((path) => !/json|protocols/.test(path)))(
   'the manual has an example and every name of the export %s (else run: npm run api)',
@@ -54,10 +56,27 @@ test.each(Object.keys(manifest.exports).filter((path) => !/json|protocols/.test(
     const path = subpath.replace('.', manifest.name);
     const section = reference.split('\n## ').find((text) => text.startsWith(`\`${path}\``)) ?? '';
     const listed = [...section.matchAll(/^- `(\w+)`/gm)].map(([, name]) => name);
-    expect(readFileSync('docs/commands.md', 'utf8')).toContain(`from '${path}';`);
+    expect(shown).toContain(`from '${path}';`);
     expect(new Set(Object.keys((await import(path)) as object))).toEqual(new Set(listed));
   },
 );
+
+slow.each(examples)('%s runs', async (file) => {
+  const [here, path] = [process.cwd(), resolve(file)];
+  if (file.endsWith('trace.mts')) {
+    const trace = join(out, 'out/leader-crash-1.msgpack');
+    await cli([
+      'scenarios/raft/basic-election.yaml',
+      '--set',
+      'cluster_config.nodes=3',
+      '--out',
+      trace,
+    ]);
+  }
+  process.chdir(out);
+  onTestFinished(() => process.chdir(here));
+  await expect(import(path)).resolves.toBeDefined();
+});
 
 test('each export has a comment that says what it is for', () => {
   const rows = reference.split('\n').filter((line) => line.startsWith('- '));
