@@ -19,16 +19,8 @@ const BLOCK = /```console\n\$ npx --no schism ([^\n]+)\n([^]*?)```/g;
 const PICTURE = /`npx --no schism (trace export [^`]+)` draws:\n\n```mermaid\n([^]*?)```/g;
 
 /** In this order, because a command may read what an earlier one wrote. */
-const pages = [
-  'scenarios',
-  'passing-runs',
-  'report-reference',
-  'saved-failures',
-  'search',
-  'search-reference',
-];
-const commands = pages.flatMap((name) => {
-  const page = `docs/${name}.md`;
+const pages = ['docs/scenarios.md', 'docs/search.md', 'test/readme/more-outputs.md'];
+const commands = pages.flatMap((page) => {
   const text = readFileSync(page, 'utf8');
   const found = [...text.matchAll(BLOCK), ...text.matchAll(PICTURE)];
   return found.map(([, command = '', shown = '']) => ({ page, command, shown }));

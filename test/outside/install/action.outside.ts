@@ -1,4 +1,4 @@
-/** action.yml, as docs/search.md uses it, against a stand-in of GitHub's interface on loopback. */
+/** action.yml, as docs/ci.md uses it, against a stand-in of GitHub's interface on loopback. */
 import { once } from 'node:events';
 import { readdirSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -64,7 +64,7 @@ afterAll(() => void host.close());
 /** Does what a runner does with the first step; returns its log, and the folder to upload. */
 async function job(code: number, more: Record<string, string> = {}) {
   const given: Record<string, string> = { command: 'run', ...more };
-  const [path = ''] = /(?<=uses: )\.\/.*/.exec(blocks('docs/search.md', 'yaml')[0] ?? '') ?? [];
+  const [path = ''] = /(?<=uses: )\.\/.*/.exec(blocks('docs/ci.md', 'yaml')[0] ?? '') ?? [];
   const { inputs, runs } = parse(project.read(`${path}/action.yml`)) as Action;
   const [step, upload] = runs.steps;
   const filled = (text: string) =>

@@ -9,6 +9,8 @@ import { blocks, checkout, pinned, tool } from './project.ts';
 
 const project = new Journey();
 const scenario = 'scenarios/leader-crash.yaml';
+/** A campaign makes no extra runs for an untested check, so it needs more runs than a search. */
+const CAMPAIGN_RUNS = 5 * RAFT_RUNS;
 const [init = '', ...commands] = blocks('docs/install.md', 'sh')[2]?.trim().split('\n') ?? [];
 let told = '';
 beforeAll(async () => {
@@ -93,10 +95,12 @@ test('the commands for campaigns without a queue work, with a smaller budget', a
   const lines =
     blocks('docs/ci.md', 'sh')
       .join('')
-      .match(/^npx (?!.*--queue).*/gm) ?? [];
+      .match(/^npx --no schism campaign (?!.*--queue).*/gm) ?? [];
   expect(lines.length).toBeGreaterThanOrEqual(3);
   for (const line of lines) {
-    const small = line.replace(/--(?:time|runs) \S+/, `--runs ${RAFT_RUNS}`).replace('2/4', '1/1');
+    const small = line
+      .replace(/--(?:time|runs) \S+/, `--runs ${CAMPAIGN_RUNS}`)
+      .replace('2/4', '1/1');
     await project.run(small, 0, { SCHISM_SEED: '1' });
   }
 });

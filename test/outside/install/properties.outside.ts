@@ -1,8 +1,8 @@
 /** Follows the pages of Start in their order, in one folder with the packed package. */
 import { expect, test } from 'vitest';
-import { expectExcerpt, unfolded } from '../../helpers/shown.ts';
+import { expectExcerpt, expectShown, unfolded } from '../../helpers/shown.ts';
 import { Journey, RAFT_RUNS, shortened } from './journey.ts';
-import { blocks } from './project.ts';
+import { blocks, checkout } from './project.ts';
 
 const page = 'docs/properties.md';
 const [builtInCluster = '', property = '', ownCluster = ''] = blocks(page, 'ts');
@@ -12,9 +12,9 @@ const [report = ''] = blocks(page, 'text');
 /** The Raft that votes twice fails within these. */
 const RUNS = 20;
 
-/** The commands of the first page, after those that install the package. */
+/** The commands of the first page, without those that install the package. */
 async function followInstall(project: Journey): Promise<void> {
-  const commands = blocks('docs/install.md', 'sh').slice(2).join('').trim().split('\n');
+  const commands = blocks('docs/install.md', 'sh').slice(2, 4).join('').trim().split('\n');
   for (const command of commands) {
     await project.run(command);
     if (command.endsWith(' init')) project.shorten('scenarios/leader-crash.test.mjs', RAFT_RUNS);
@@ -29,6 +29,12 @@ async function expectConsole(project: Journey, guide: string, block: string, cod
     block.slice(end + 1),
     await project.run(block.slice('$ '.length, end), code),
   );
+}
+
+async function expectDiagram(project: Journey): Promise<void> {
+  const guide = 'docs/saved-failures.md';
+  const [command = 'false'] = /(?<=`)npx [^`]+(?=` draws:)/.exec(checkout.read(guide)) ?? [];
+  expectShown(guide, blocks(guide, 'mermaid')[0] ?? '', await project.run(command));
 }
 
 /** The page on failures goes on from the report `failed`, and fixes `my-raft.mjs`. */
@@ -82,8 +88,9 @@ test('the first property judges four Rafts', async () => {
   save(votesTwice);
   const failed = await project.run(runTests, 1);
   expect(failed).toContain('1 failed (1)');
-  expect(unfolded(report).match(/becomes leader of term 1/g)).toHaveLength(2);
+  expect(unfolded(failed)).toMatch(/n2 becomes leader of term 1.*n3 becomes leader of term 1/);
   expectExcerpt(page, report, failed);
+  await expectDiagram(project);
   await followFailures(project, failed);
   await followSearch(project);
 

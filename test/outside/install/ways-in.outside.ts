@@ -23,6 +23,10 @@ type Manager = keyof typeof managers;
 /** The programs of the gallery's example need these. */
 const clients = pinned('ioredis', 'redlock');
 
+/** CommonJS gets the same modules as an `import`. */
+const REQUIRES = `const { simulate } = require('schism');
+import('schism').then((imported) => console.log(imported.simulate === simulate));`;
+
 async function installed(manager: Manager, source: 'tarball' | 'git') {
   const project = new Project();
   const filled = (text: string) =>
@@ -42,8 +46,9 @@ async function installed(manager: Manager, source: 'tarball' | 'git') {
     );
   }
   const [name = ''] = manager.split(' ');
-  const lines = blocks(page, 'sh')[source === 'git' ? 1 : 0]?.split('\n') ?? [];
-  const line = lines.find((one) => one.startsWith(`${name} `)) ?? 'false';
+  const lines = blocks(page, 'sh').join('').split('\n');
+  const ending = source === 'git' ? '.git' : '.tgz';
+  const line = lines.find((one) => one.startsWith(`${name} `) && one.endsWith(ending)) ?? 'false';
   await project.run(`${filled(line).replace(name, managers[manager])} ${clients}`);
   return project;
 }
@@ -107,7 +112,7 @@ test.each([...ways, ...(isSoak ? otherWays : [])])(
 
     await findsTwoHolders(project, runner);
 
-    project.write('required.cjs', blocks(page, 'js')[0] ?? '');
+    project.write('required.cjs', REQUIRES);
     expect(await project.run('node required.cjs')).toContain('true');
   },
 );
