@@ -58,7 +58,7 @@ export function strategies(): string {
     '`--strategy` takes these names, and `--coverage` counts runs by them. ' +
       'The default, `portfolio`, is ' +
       '[a mix](../search.md#search-strategies) that suits the scenario. ' +
-      '`schism search` also takes [`exhaustive`](../search.md#how-an-exhaustive-search-works).',
+      '`schism search` also takes [`exhaustive`](../search.md#exhaustive-search).',
     table(
       ['strategy', 'what happens', 'takes [a fault model](../faults.md#the-fault-model)'],
       rows,
