@@ -1,4 +1,5 @@
 /** Follows the guide literally, in a project that has installed the package. */
+import { readdirSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
@@ -63,7 +64,14 @@ test('the language server of editors finds the schema by the line that init writ
 });
 
 test('every example of an import runs, and has its types under node16 and bundler', async () => {
-  const examples = [...blocks('docs/commands.md', 'ts'), ...blocks('docs/search.md', 'ts')];
+  const shipped = readdirSync(join(checkout.folder, 'docs/examples'))
+    .filter((name) => name.endsWith('.mts'))
+    .map((name) => checkout.read(`docs/examples/${name}`));
+  const examples = [
+    ...shipped,
+    ...blocks('docs/commands.md', 'ts'),
+    ...blocks('docs/search.md', 'ts'),
+  ];
   const files = examples.map((_text, i) => `example-${i}.mts`);
   for (const [i, file] of files.entries()) project.write(file, examples[i] ?? '');
   const tsc = [tool('typescript/bin/tsc'), '--strict --target es2025 --types node', ...files].join(
