@@ -80,7 +80,7 @@ export function compose(): string {
   return [
     '## Images',
     'In [a Compose file](../test-your-service.md#services), [a service](../services.md) or ' +
-      '[a real server](../services.md) replaces these images. ' +
+      '[a real server](../services.md#real-servers) replaces these images. ' +
       'Only the last part of a name counts: `bitnami/redis:7` is `redis`.',
     table(['images', 'what runs'], [...replaced, ...leftOut]),
     '## Keys of a service',
@@ -92,7 +92,7 @@ export function compose(): string {
 export function campaignMetrics(): string {
   const rows = METRICS.map(familyOf).map(({ name, type, help }) => [quoted([name]), type, help]);
   return [
-    'With `--metrics`, [a campaign](../ci.md) publishes these for Prometheus. ' +
+    'With `--metrics`, [a campaign](../ci.md#campaigns) publishes these for Prometheus. ' +
       'The label `campaign` holds its id.',
     table(['metric', 'type', 'meaning'], rows),
   ].join('\n\n');

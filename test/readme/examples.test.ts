@@ -48,7 +48,7 @@ slow('a failed property prints its story, its files and how to repeat it', () =>
 });
 
 slow("the properties of the guide's state machine hold", async () => {
-  const [seats = '', arbitraries = ''] = blocks('docs/own-protocol.md', 'ts');
+  const [seats = '', arbitraries = ''] = blocks('docs/own-protocol.md', 'ts').slice(-2);
   const folder = resolve('out/readme-seats');
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, 'seats.ts'), seats);

@@ -85,10 +85,10 @@ test("the README's first command tells a story of at most 25 lines", async () =>
   expectGolden('cli/split-brain.txt', general);
 });
 
-slow("the README's scenario passes, with partitions and lies (seed 1)", async () => {
+slow("the README's scenario passes, with partitions and lies", async () => {
   const file = join(folder, 'readme.yaml');
   writeFileSync(file, blocks('README.md', 'yaml')[0] ?? '');
-  const { code, out, err } = await cli([file, '--seed', '1', '--no-trace']);
+  const { code, out, err } = await cli([file, '--no-trace']);
   expect(code, out + err).toBe(0);
   expect(out).toMatch(/partition|splits/);
   expect(out).toMatch(/\blies\b/);

@@ -19,8 +19,13 @@ describe('the README', () => {
 
   test('shows on its first screen what Schism is', () => {
     const screen = text.split('\n').slice(0, 24).join('\n');
-    const parts = /deterministic simulator.*latency_ms.*probability.*byzantine.*--live.*live\.png/s;
-    expect(screen).toMatch(parts);
+    expect(screen).toMatch(/deterministic simulator.*TypeScript.*fast-check.*five invariants/s);
+    expect(screen).toMatch(/```\n\n```text\n.*✓ passed.*latency.*partitions.*Byzantine/s);
+  });
+
+  test('quotes the shrink that the manual shows', () => {
+    const [, from, to] = /Shrunk (\d+) → (\d+) events/.exec(read('docs/search.md')) ?? [];
+    expect(text).toContain(`from ${from} to ${to} events`);
   });
 
   test('leads to the first page of the manual', () => {
@@ -34,6 +39,6 @@ describe('the README', () => {
 
   test('is the only page for users that needs a checkout to call Schism', () => {
     const calls = pages.filter((page) => read(page).includes('npm run sim'));
-    expect(calls).toEqual(['docs/architecture.md']);
+    expect(calls).toEqual([]);
   });
 });

@@ -12,19 +12,13 @@ const folder = temporaryFolder();
 
 /** These pages have tests of their own, which run their YAML. */
 const TESTED_ELSEWHERE = [
-  'install-reference.md',
-  'lecture.md',
-  'multi-paxos.md',
+  'ci.md',
+  'classroom.md',
+  'install.md',
   'own-protocol.md',
-  'pbft.md',
   'programs.md',
-  'questions.md',
-  'raft.md',
-  'real-servers.md',
-  'search.md',
-  'state-machine.md',
+  'protocols.md',
   'test-your-database.md',
-  'test-your-sync-engine.md',
   'wasm.md',
 ];
 
@@ -62,10 +56,14 @@ const examples = readdirSync('docs')
     blocks(`docs/${page}`, 'yaml').map((text, index) => ({ page, number: index + 1, text })),
   )
   // test/outside/report-lines.outside.ts runs the Raft in Python.
-  .filter(({ text }) => !text.includes('server.py'));
+  .filter(({ text }) => !text.includes('server.py'))
+  // test/outside/servers/form.outside.ts starts the cluster of etcd.
+  .filter(({ text }) => !/^ +start:$/m.test(text))
+  // test/readme/questions.test.ts runs each question with its own command.
+  .filter(({ text }) => !/^name: .*\?$/m.test(text));
 
 slow.each(examples)('scenario $number of $page passes', async ({ page, text }) => {
-  if (page === 'linux.md') {
+  if (page === 'machine.md') {
     needsLinux();
     needsTools('cc');
   }

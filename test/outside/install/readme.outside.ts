@@ -35,14 +35,13 @@ test('the commands of the README work as printed', async () => {
   // Its installs ask the registry what is current.
   project.env['npm_config_prefer_offline'] = 'false';
   const shown = blocks('README.md', 'sh').map((block) => block.trim().split('\n'));
-  const [[scenario] = [], [search, replay] = [], install = [], property = []] = shown;
-  const [installVitest = 'false', runVitest = 'false'] = property;
+  const [[scenario] = [], [search, replay] = [], install = []] = shown;
+  const [runVitest = 'false'] = /npx --no vitest [^`]+/.exec(checkout.read('README.md')) ?? [];
   const runInProject = (line = 'false', code = 0) =>
     project.run(line.replace(/.*npm run sim --/, 'npx --no schism'), code);
   for (const line of install) await project.run(line.replace(/\/path\/to\/\S+/, tarball));
   await runWorkflow(project);
   project.write('vote.test.ts', blocks('README.md', 'ts')[0] ?? '');
-  await project.run(installVitest);
   expect(await project.run(runVitest, 1)).toContain('raft/election-safety');
   await runInProject(scenario);
   expect(await runInProject(search, 1)).toContain('raft/leader-completeness');

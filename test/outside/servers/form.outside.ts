@@ -59,6 +59,7 @@ describe.skipIf(isSkipped('forming a cluster', missing))('the commands of form',
   });
 });
 
+const COPY = 'pg_basebackup -h {{first_host}} -D $PGDATA -R -N -c fast';
 const PRIMARY_AND_STANDBY = String.raw`
 run: /usr/lib/postgresql/15/bin/postgres
 count: 2
@@ -70,8 +71,9 @@ start:
       - -c
       - |
         {{#first}}initdb -U postgres --no-sync --wal-segsize=1{{/first}}
-        {{#rest}}until pg_basebackup -h {{first_host}} -D $PGDATA -R -N -c fast; do sleep 1; done{{/rest}}
-  args: [-h, '*', -k, /tmp, --hba_file=/data/hba.conf, --shared_buffers=2MB, --recovery_init_sync_method=syncfs]
+        {{#rest}}until ${COPY}; do sleep 1; done{{/rest}}
+  args: [-h, '*', -k, /tmp, --hba_file=/data/hba.conf, --shared_buffers=2MB,
+    --recovery_init_sync_method=syncfs]
   form: [[sh, -c, 'psql -h localhost -c "create table s (v int)"']]
   ready: [{ port: 5432 }]
 `;
