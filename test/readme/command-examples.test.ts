@@ -10,7 +10,7 @@ import { blocks } from './blocks.ts';
 const folder = temporaryFolder();
 const PREFIX = 'npx --no schism ';
 
-const commands = ['classroom', 'histories',  'maelstrom', 'your-raft']
+const commands = ['classroom', 'histories', 'maelstrom', 'your-raft']
   .flatMap((page) => blocks(`docs/${page}.md`, 'sh'))
   .flatMap((block) => block.trim().split('\n'));
 
