@@ -57,7 +57,8 @@ const holds = (): boolean => true;
 export function checks(): string {
   const raft = anyRaft(true);
   return [
-    'A report names a check by its id, and so do `skip` and [`known`](../saved-failures.md#known-failures). ' +
+    'A report names a check by its id, and so do `skip` and ' +
+      '[`known`](../saved-failures.md#known-failures). ' +
       '[Names](names.md#invariants) has those of the built-in protocols and of their histories.',
     section('Programs', OF_PROGRAMS),
     'Another consistency level gives its name to the check of the history, ' +
