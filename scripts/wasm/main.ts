@@ -38,8 +38,6 @@ try {
 } catch (error) {
   if (!(error instanceof Error && 'status' in error)) throw error;
   console.error(error.message);
-  console.error(
-    'The compiler has failed; docs/wasm.md names the versions that are known to work.',
-  );
+  console.error('The compiler has failed; docs/wasm.md names the versions that are known to work.');
   process.exit(2);
 }
