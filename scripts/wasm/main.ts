@@ -38,6 +38,8 @@ try {
 } catch (error) {
   if (!(error instanceof Error && 'status' in error)) throw error;
   console.error(error.message);
-  console.error('The compiler has failed; docs/wasm.md names the versions that are known to work.');
+  console.error(
+    'The compiler has failed; scenarios/compiled/election/README.md names the tested versions.',
+  );
   process.exit(2);
 }
