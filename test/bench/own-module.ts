@@ -4,6 +4,7 @@ import { catalogue } from '../../sim/load/registry/index.ts';
 import { openScenario, type Subject } from '../../sim/load/run/index.ts';
 import { searchOf } from '../../sim/pipeline/index.ts';
 import { exploreBatch } from '../../sim/search/index.ts';
+import { runByHand } from './by-hand.ts';
 import { figure, type Row } from './table.ts';
 
 const PROTOCOLS = {
@@ -53,7 +54,8 @@ export async function ownModuleBench(): Promise<object> {
       limit: 'its messages are copied, and its state is checked for plain data after each handler',
     });
   }
-  return { ...rates, goals };
+  const [byHand] = ratesOf([(turn) => runByHand(turn, TIMED_EVENTS)]);
+  return { ...rates, 'the example class in a simulator written by hand': byHand, goals };
 }
 
 async function opened(protocol: string): Promise<Subject> {
