@@ -33,7 +33,10 @@ test('a right service passes, and gets a starter test beside the one that exists
   const { out, err, code } = await tried('--runs', '12');
   expect(out).toContain('package.json: app (npm start, with .env); redis is simulated');
   expect(out).toContain('Requests to http://localhost:4100: 2 operations of GET /docs-json');
-  expect(out).toMatch(/12 runs, .*; [\d,]+ requests: 200 .*\n✓ .*\n.*\nWrote app-2.sim.test.mjs/);
+  // A few extra runs aim at the kinds of fault that the twelve have missed.
+  expect(out).toMatch(
+    / 1[2-9] runs, .*; [\d,]+ requests: 200 .*\n✓ .*\n.*\nWrote app-2.sim.test.mjs/,
+  );
   expect(out).toContain('Succeeded without faults: GET /count, POST /count/{id}');
   expect(err).toContain('checking that app shuts down gracefully');
   expect(code).toBe(0);
@@ -60,7 +63,7 @@ test.each([
   [
     'recovery',
     { options: `${right.options}, retryStrategy: null` },
-    /^app does not recover: .*POST \/count\S* still gets 500.*, when .*redis/,
+    /^app does not recover: .*GET \/count still gets 500.*, when .*redis/,
   ],
   ['no-exit', { onError: '() => process.exit(4)' }, /^app exits when .* is 4.* \(app.js:3\)$/],
   [
