@@ -14,7 +14,8 @@ if (process.env.REJECT) Promise.reject(new Error('lost'));
 `;
 
 const names = {
-  schism: 'check, register, search, simulate',
+  schism: 'search, simulate',
+  'schism/history': 'check, register',
   'schism/stand-ins': 'http',
   'schism/protocols/raft': 'paperRules',
 };
