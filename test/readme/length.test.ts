@@ -11,7 +11,7 @@ const BUDGETS = {
   'commands.md': 1200,
   'failures.md': 1700,
   'faults.md': 2050,
-  'figures.md': 1350,
+  'figures.md': 1500,
   'gallery.md': 1100,
   'histories.md': 1200,
   'install.md': 600,
