@@ -166,8 +166,8 @@ test("another node's signed message is passed on with the type of the truth", ()
   const truth = { type: 'A', from: 'n2', ...vote('n2') };
   const { memory } = adversaryOf(world);
   memory.saw(SENDER, truth);
-  memory.saw(SENDER, { type: 'B', from: 'n2', ...vote('n2') } as Payload);
-  memory.saw(2, { type: 'B', from: 'n3', ...vote('n3') } as Payload);
+  memory.saw(SENDER, { type: 'B', from: 'n2', ...vote('n2') });
+  memory.saw(2, { type: 'B', from: 'n3', ...vote('n3') });
   const lies = everyOutcome((draw) =>
     forge(new Forger(world, SENDER, draw), RECEIVER, truth, EDITS.retyped),
   );

@@ -52,6 +52,7 @@ function checkExports(file: Source): Finding[] {
     'test/bench/whole-class/glue',
     'test/bench/planted-chains/project/digest-node.mjs',
     'test/classes/chains/hotstuff-node.ts',
+    'test/classes/chains/ibft-node.ts',
     'test/classes/chains/tendermint-node.ts',
     'test/classes/voting/node.ts',
     'test/examples/consensus/node.ts',

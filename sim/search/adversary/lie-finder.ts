@@ -96,9 +96,9 @@ export class LieFinder {
     for (const from of world.origin.liars) {
       if (from === first || world.isOver) continue;
       const forger = forgerOf(position, from, lie);
-      const author = authorOf(position, lie as Part, world.node(first).id);
+      const author = authorOf(position, lie, world.node(first).id);
       if (author === undefined) continue;
-      const message = signedAs(forger, lie as Part, author);
+      const message = signedAs(forger, lie, author);
       const tried = triedLie(position, { forger, to, message, flaw: 'missing', mayBeSilent: true });
       if (tried !== null) position.lie(from, to, tried.message);
     }
@@ -169,7 +169,7 @@ function count(tally: Tally, isHit: boolean): void {
 
 function lieFrom(target: Target, model: AnyMessage, edits: number): Lie | null {
   const { position, from, to, mayBeSilent } = target;
-  const message = draftOf(target, model as Part, edits);
+  const message = draftOf(target, model, edits);
   const flaw = position.knowledge.dice.oneOf(FLAWS);
   const forger = forgerOf(position, from, model);
   const tried = triedLie(position, { forger, to, message, flaw, mayBeSilent });

@@ -3,8 +3,8 @@
  * or tallies. Its caller picks each step. It gives no verdict; see `confirm.ts`.
  */
 import { acrossBorder, dueAt, EventKind, forkWatchers, signAs } from '../../engine/index.ts';
-import { uncheckedOf } from '../../engine/index.ts';
-import type { AnyMessage, AnyProtocol, ClientsConfig, Draws, Network } from '../../engine/index.ts';
+import { signatureCheck, uncheckedOf } from '../../engine/index.ts';
+import type { AnyProtocol, ClientsConfig, Draws, Network } from '../../engine/index.ts';
 import type { Observation, PendingEvent, Request, Watcher, WorldView } from '../../engine/index.ts';
 import { LightClients } from './clients.ts';
 import { LightEffects } from './effects.ts';
@@ -60,7 +60,7 @@ export class LightWorld implements WorldView {
     this.protocol = uncheckedOf(world.protocol);
     this.options = world.options;
     this.nodeIds = world.nodeIds;
-    this.isSigned = world.isSigned;
+    this.isSigned = signatureCheck(world);
     this.nodes = nodes.map((node) => node.fork());
     this.correctNodes =
       liars.length === 0 ? this.nodes : this.nodes.filter(({ index }) => !liars.includes(index));

@@ -101,7 +101,7 @@ function isCount(value: unknown): value is number {
 }
 
 /** The part of a message that its author signs, or null if the message is malformed. */
-export function payloadOf(message: Payload): Payload | null {
+function payloadOf(message: Payload): Payload | null {
   if (typeof message !== 'object' || message === null) return null;
   const { sequence, round, author } = message;
   if (!isCount(sequence) || !isCount(round)) return null;
@@ -255,7 +255,9 @@ export class Ibft {
   // The normal case
 
   private propose(block: Block, justification: RoundChange[], prepares: Prepare[]): void {
-    const roundChanges = justification.map(({ preparedBlock, prepares, ...signed }) => signed);
+    const roundChanges = justification.map(
+      ({ preparedBlock: _block, prepares: _proof, ...signed }) => signed,
+    );
     const signed = this.signed({ type: 'PROPOSAL', ...this.header(), digest: hashOf(block) });
     this.accept(block, { ...signed, block, roundChanges, prepares });
   }

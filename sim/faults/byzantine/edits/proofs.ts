@@ -81,7 +81,7 @@ export class Proofs {
   }
 
   /**
-   * A claim without a quorum in place of the one that was `told`, and proofs of it with one flaw each. No
+   * A claim without a quorum in place of `told`, and proofs of it with one flaw each. No
    * edit can compute a digest, so a new block comes from the messages of other runs.
    */
   draw(told: Part, fixed: Part, borrowed: readonly Part[] = []): Proof[] {
