@@ -54,6 +54,14 @@ function sized(
   }));
 }
 
+const RECORDINGS = sized('record', 3, 's', (s) => `${SCHISM} raft-${s}s.yaml --out ${s}.msgpack`);
+
+/** A command that reads the whole trace of a run of 3 s, and of one of 30 s. */
+function onTrace(name: string, line: (trace: string) => string): Job[] {
+  const jobs = sized(name, 3, 's', (seconds) => `${SCHISM} ${line(`${seconds}.msgpack`)}`);
+  return jobs.map((job, i) => ({ ...job, after: RECORDINGS[i] as Job }));
+}
+
 export const JOBS: readonly Job[] = [
   LONG_RUN,
   {
@@ -93,6 +101,18 @@ export const JOBS: readonly Job[] = [
   ...sized('doctor', 3, 's', (seconds) => `${SCHISM} doctor raft-${seconds}s.yaml`, 1),
   ...sized('advise', 1, 'runs', (runs) => `${SCHISM} advise needs.yaml --simulate --runs ${runs}`),
   ...sized('mutants', 1, 'seeds', (seeds) => `${SCHISM} ${MUTANT} --seeds ${seeds}`),
+  ...RECORDINGS,
+  ...onTrace('explain', (trace) => `explain ${trace}`),
+  ...onTrace('info', (trace) => `trace info ${trace}`),
+  ...onTrace('diff', (trace) => `trace diff ${trace} ${trace}`),
+  ...onTrace('export', (trace) => `trace export ${trace} --out ${trace}.txt`),
+  ...['list', 'validate raft.yaml', 'schema', 'completion bash', 'init project'].map((line) => ({
+    name: line.split(' ')[0] as string,
+    what: line,
+    args: [SCHISM, ...line.split(' ')],
+    goal: 1,
+    pairs: 5,
+  })),
 ];
 
 /** The files come from this checkout, so that both sides get the same. */
