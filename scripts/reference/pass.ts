@@ -81,7 +81,7 @@ function faultCell(name: string, fault: Fault, type: Column): string {
 
 /** Each row, with the checks of which one is enough. */
 const CHECKS: Readonly<Record<string, readonly string[]>> = {
-  'no handler throws, and no unsupervised program exits with an error': [
+  'no handler throws, and no program exits with an error, unless its `restart` excuses it': [
     handlersDoNotThrow.id,
     'programs/no-uncaught-error',
   ],
