@@ -17,10 +17,19 @@ export interface RetiredKey {
   readonly statesDefault?: true;
 }
 
+/** The warnings that have become failures. An id may go on with its check. */
+const NOW_FAILS = /^(?:malformed-reply|stalled-on-further-requests|voting-rule-broken)(?:$|: )/;
+
 export const RETIRED_KEYS: readonly RetiredKey[] = [
   { since: '0.15.0', key: 'earlier_bugs' },
   { since: '0.15.0', key: 'earlier_faults' },
   { since: '0.15.0', key: 'separate_packages', statesDefault: true },
+  {
+    since: '0.15.0',
+    key: 'stop_at_warning',
+    today: (id) => (typeof id === 'string' && NOW_FAILS.test(id) ? undefined : id),
+    statesDefault: true,
+  },
   { since: '0.15.0', key: 'retry.earlier_client' },
   { since: '0.15.0', key: 'network_assumptions.lies_ignore_headers' },
   { since: '0.15.0', key: 'network_assumptions.lies_ignore_labels' },

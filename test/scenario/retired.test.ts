@@ -58,6 +58,17 @@ test('`shared_messages: false` states the default, so it is kept without a warni
   expect(scenario.retired).toBeUndefined();
 });
 
+test.each([
+  ['stalled-on-further-requests', undefined],
+  ['stalled-on-further-requests: liveness/every-member-decides', undefined],
+  ['voting-rule-broken', undefined],
+  ['malformed-reply', undefined],
+  ['progress-stalled', 'progress-stalled'],
+])('`stop_at_warning: %s` is read as %s, without a warning', (id, today) => {
+  const { scenario } = subject({ ...RAFT, stop_at_warning: id });
+  expect([scenario.stop_at_warning, scenario.retired]).toEqual([today, undefined]);
+});
+
 test.each([...RETIRED_STRATEGIES])('--strategy %s says to write %s', async (name, successor) => {
   expect(randomStrategies).toContain(successor);
   expect(randomStrategies).not.toContain(name);
