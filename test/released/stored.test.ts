@@ -169,6 +169,12 @@ slow('a regression file with a mask in the name of its rule still fails', async 
   expect(err).toContain('still fails: always/once');
 });
 
+slow('the run of a warning that is gone does not count as fixed', async () => {
+  const trace = 'test/released/37887f12a/warned/unvoted.voting-rule-broken.msgpack';
+  const { out } = await exitsWith([3], 'replay', trace, '--lenient');
+  expectTold(out, ['warning/voting-rule-broken is not checked']);
+});
+
 slow('programs with the Byzantine node n1 are inconclusive, and are told the hosts', async () => {
   const { out } = await exitsWith([3], 'test/released/e6be4aa7/numbered.yaml', '--no-trace');
   expect(out).toContain('lists n1, so no program lied; choose among the hosts app-1, app-2');

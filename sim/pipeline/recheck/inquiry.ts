@@ -56,10 +56,10 @@ export class Inquiry {
 
   constructor(known: Regression, isOver: () => boolean, listener: Listener = {}) {
     const { subject, seed, invariant } = known;
-    const { invariants, protocol } = subject.prepare(seed).world;
+    const { invariants, protocol, stopsAtWarning } = subject.prepare(seed).world;
     const isListed = invariants.some(({ id }) => id === invariant);
-    this.hasRule =
-      isListed || invariant.startsWith('protocol/') || invariant.startsWith(WARNING_GROUP);
+    const isStop = invariant.startsWith(WARNING_GROUP) && stopsAtWarning !== undefined;
+    this.hasRule = isListed || isStop || invariant.startsWith('protocol/');
     this.hasCostlyStart =
       nodeKindOf(subject).runsPrograms === true || protocol.isCostlyToCopy === true;
     this.known = known;
