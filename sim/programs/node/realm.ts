@@ -37,9 +37,10 @@ errors.push('URIError', 'AggregateError');
 /** Lookups on a context's global object are slow, so built-ins are passed as parameters too. */
 const language = ['Object', 'Function', 'Array', 'Number', 'Boolean', 'String', 'Symbol'];
 language.push('Promise', 'Map', 'Set', 'WeakMap', 'WeakSet', 'Math', 'JSON', 'Reflect', 'Proxy');
-language.push('BigInt', 'RegExp', 'Intl', 'Temporal', 'Iterator', 'parseInt');
+language.push('BigInt', 'RegExp', 'Intl', 'Iterator', 'parseInt');
 language.push('parseFloat', 'isNaN', 'isFinite', 'encodeURIComponent', 'decodeURIComponent');
 language.push('encodeURI', 'decodeURI', 'escape', 'unescape');
+if ('Temporal' in globalThis) language.push('Temporal');
 
 /** The parameters that a bundle gets each time it is evaluated. */
 const given = ['exports', 'require', 'module', '__filename', '__dirname', '__loader'];

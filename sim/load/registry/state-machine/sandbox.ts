@@ -15,6 +15,19 @@ export interface Sources {
 const EPOCH = Date.UTC(2026, 0, 1);
 const RANGE = 0x1_0000_0000;
 
+type Patch = readonly [owner: object, name: string, value: unknown];
+
+function temporalPatches(instant: () => Temporal.Instant): Patch[] {
+  const zoned = (zone: Temporal.TimeZoneLike = 'UTC') => instant().toZonedDateTimeISO(zone);
+  return [
+    [Temporal.Now, 'instant', instant],
+    [Temporal.Now, 'zonedDateTimeISO', zoned],
+    [Temporal.Now, 'plainDateTimeISO', (zone?: string) => zoned(zone).toPlainDateTime()],
+    [Temporal.Now, 'plainDateISO', (zone?: string) => zoned(zone).toPlainDate()],
+    [Temporal.Now, 'plainTimeISO', (zone?: string) => zoned(zone).toPlainTime()],
+  ];
+}
+
 /** Adds the names of the sources that `call` has read to `used`. */
 export function withSources<Result>(
   sources: Sources,
@@ -32,20 +45,15 @@ export function withSources<Result>(
   const instant = noting('the clock (Temporal.Now)', () =>
     Temporal.Instant.fromEpochMilliseconds(epochMs),
   );
-  const zoned = (zone: Temporal.TimeZoneLike = 'UTC') => instant().toZonedDateTimeISO(zone);
   const date = new Proxy(Date, {
     construct: (real, given) => Reflect.construct(real, given.length > 0 ? given : [now()]) as Date,
     get: (real, name) => (name === 'now' ? now : (Reflect.get(real, name) as unknown)),
   });
   const uuid = () =>
     'xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx'.replaceAll('x', () => sources.draw(16).toString(16));
-  const patches: readonly (readonly [object, string, unknown])[] = [
+  const patches: readonly Patch[] = [
     [globalThis, 'Date', date],
-    [Temporal.Now, 'instant', instant],
-    [Temporal.Now, 'zonedDateTimeISO', zoned],
-    [Temporal.Now, 'plainDateTimeISO', (zone?: string) => zoned(zone).toPlainDateTime()],
-    [Temporal.Now, 'plainDateISO', (zone?: string) => zoned(zone).toPlainDate()],
-    [Temporal.Now, 'plainTimeISO', (zone?: string) => zoned(zone).toPlainTime()],
+    ...('Temporal' in globalThis ? temporalPatches(instant) : []),
     [Math, 'random', noting('Math.random()', () => sources.draw(RANGE) / RANGE)],
     [performance, 'now', noting('performance.now()', () => sources.now)],
     [crypto, 'randomUUID', noting('crypto.randomUUID()', uuid)],

@@ -1,5 +1,6 @@
 /** Fixes the locale to en-US and the time zone to UTC, so that runs do not depend on the host. */
 import { simulatedDate } from './date.ts';
+import { hasTemporal } from './temporal.ts';
 
 const LANGUAGE = 'en-US';
 type Method = (this: unknown, ...given: unknown[]) => unknown;
@@ -66,20 +67,24 @@ function formatSimulatedTime(): void {
   });
 }
 
+function setTemporalDefaults(): void {
+  setDefaults(Temporal.Instant.prototype, 'toLocaleString', { timeZone: 'UTC' });
+  for (const { prototype } of [
+    Temporal.Duration,
+    Temporal.PlainDate,
+    Temporal.PlainDateTime,
+    Temporal.PlainMonthDay,
+    Temporal.PlainTime,
+    Temporal.PlainYearMonth,
+    Temporal.ZonedDateTime,
+  ]) {
+    setDefaults(prototype, 'toLocaleString');
+  }
+}
+
 setIntlDefaults();
 formatSimulatedTime();
-setDefaults(Temporal.Instant.prototype, 'toLocaleString', { timeZone: 'UTC' });
-for (const { prototype } of [
-  Temporal.Duration,
-  Temporal.PlainDate,
-  Temporal.PlainDateTime,
-  Temporal.PlainMonthDay,
-  Temporal.PlainTime,
-  Temporal.PlainYearMonth,
-  Temporal.ZonedDateTime,
-]) {
-  setDefaults(prototype, 'toLocaleString');
-}
+if (hasTemporal) setTemporalDefaults();
 for (const name of ['toLocaleString', 'toLocaleDateString', 'toLocaleTimeString']) {
   setDefaults(Date.prototype, name, { timeZone: 'UTC' });
 }

@@ -7,11 +7,15 @@ type Zone = Temporal.TimeZoneLike;
 const instant = () => Temporal.Instant.fromEpochMilliseconds(simulatedDate.now());
 const zonedDateTimeISO = (zone: Zone = 'UTC') => instant().toZonedDateTimeISO(zone);
 
-Object.assign(Temporal.Now, {
+/** Node can be built without it, as conda-forge's is. A program then lacks it too. */
+export const hasTemporal = typeof Temporal !== 'undefined';
+
+const now = {
   instant,
   zonedDateTimeISO,
   timeZoneId: () => 'UTC',
   plainDateTimeISO: (zone?: Zone) => zonedDateTimeISO(zone).toPlainDateTime(),
   plainDateISO: (zone?: Zone) => zonedDateTimeISO(zone).toPlainDate(),
   plainTimeISO: (zone?: Zone) => zonedDateTimeISO(zone).toPlainTime(),
-});
+};
+if (hasTemporal) Object.assign(Temporal.Now, now);

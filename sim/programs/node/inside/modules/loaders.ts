@@ -7,6 +7,7 @@ import { extensions, registerHooks } from '../loader-hooks.ts';
 import { installMath } from '../math/index.ts';
 import { lookupPaths, MODULE_CACHE, ModuleClass } from '../module-cache.ts';
 import { advise, refusing } from '../refusal.ts';
+import { hasTemporal } from '../temporal.ts';
 import { expectType } from '../wrong-argument.ts';
 
 function createRequire(from: string | URL): Loader['require'] {
@@ -74,7 +75,7 @@ function createContext(sandbox: Sandbox = {}, options?: object): Sandbox {
   running().own.contexts.push(made);
   vm.runInContext(`Math.random = ${MARK}`, made);
   installMath(made);
-  for (const [name, value] of Object.entries({ Date, Intl, Temporal })) {
+  for (const [name, value] of Object.entries({ Date, Intl, ...(hasTemporal && { Temporal }) })) {
     if (name in made) continue;
     Object.defineProperty(made, name, { value, writable: true, configurable: true });
   }
