@@ -18,7 +18,7 @@ export function earlyWarningText(
   return (
     `This is an early warning: it checks a step of the protocol, not what clients see. ` +
     `${noHarmText(runs)}\nIf the step is intended, or to look past it, add to ${settings}: ` +
-    `skip: [${invariant}]`
+    `skip: ['${invariant}']`
   );
 }
 

@@ -49,7 +49,7 @@ test('an early warning says where a property skips it', () => {
     name,
     ticketsClass(name).replace('this.left === 0', 'this.sold === 3'),
   );
-  expect(message).toContain('add to the `subject`: skip: [tickets/counted]');
+  expect(message).toContain("add to the `subject`: skip: ['tickets/counted']");
 });
 
 test('the event loop turns between the values of an asynchronous property', async () => {

@@ -97,7 +97,7 @@ slow('a safe variant is told that it has only a warning, and how to skip it', as
   const report = await reportOf(eager, () => polls++ > 30);
   expect(report).toMatch(/^✗ pbft\/views-ascend: [^]*This is an early warning/);
   expect(report).toMatch(/No harm was found in \d+ further runs/);
-  expect(report).toContain('skip: [pbft/views-ascend]');
+  expect(report).toContain("skip: ['pbft/views-ascend']");
 });
 
 slow.each([

@@ -50,6 +50,7 @@ test.each([
 
 test.each([
   [{ allowed_faults: ['crash'] }, ['allowed_faults']],
+  [{ faults: ['crash'] }, ['faults']],
   [{ network_assumptions: { byzantine: true } }, ['network_assumptions.byzantine']],
   [{ bounds: { crashes: 1 } }, []],
 ])('a request for outages with %j is ruled out by %j', (keys, others) => {
