@@ -1,5 +1,5 @@
 /** The lasting conditions with which an untimed run begins. They are recorded as faults. */
-import type { World } from '../engine/index.ts';
+import { endingIn, type World } from '../engine/index.ts';
 import { tolerates } from '../progress/index.ts';
 import { driftClocks, setClocksBack } from './clocks.ts';
 import type { Rng } from './rng.ts';
@@ -33,6 +33,8 @@ export function slowDisks(world: World, rng: Rng, scope: Scope): void {
   const { config, protocol, nodeIds, violation } = world;
   const hasFaults = scope.crashes + scope.drops + scope.duplicates + scope.partitions > 0;
   const mayBeSlow = hasFaults && config.disk.syncUs > 0 && protocol.assumesSynchrony !== true;
+  // A check at the run's end may count on all of the duration, which slow writes would use up.
+  if (endingIn(world).length > 0) return;
   if (!mayBeSlow || violation !== null || rng.below(SLOW_DISKS_ONE_IN) > 0) return;
   const nodes = rng.below(2) === 0 ? nodeIds : [rng.among(nodeIds)];
   const byUs = rng.among(SLOW_WRITES) * Math.max(1000, config.network.latencyUs);

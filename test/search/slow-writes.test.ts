@@ -119,3 +119,36 @@ test('only a slow disk lets a message in time order overtake the write that it r
   expect(announces(false, { drops: 0, duplicates: 0, partitions: 0 }).found).toBeNull();
   expect(announces(true).found).toBeNull();
 });
+
+/** n1 writes a page every millisecond, until it has `last`. In the end it must have 100. */
+function backs(last: number) {
+  const protocol: Protocol<{ pages: number }, AnyMessage, 'write', object> = {
+    ...plain,
+    durable: ['pages'],
+    start(durable, _options, effects) {
+      if (effects.self === 'n1') effects.setTimer('write', 1, 1);
+      return { pages: durable?.pages ?? 0 };
+    },
+    onMessage: {},
+    onTimer: {
+      write(state, effects) {
+        state.pages++;
+        effects.persist();
+        if (state.pages < last) effects.setTimer('write', 1, 1);
+      },
+    },
+  };
+  const monitor = {
+    afterEvent: () => null,
+    atEnd: ({ nodes }) => (nodes[0].state?.pages < 100 ? { message: 'late', facts: [] } : null),
+    fork: () => monitor,
+  };
+  const invariants = [{ id: 'writer/done', title: 'done', source: 'none', create: () => monitor }];
+  const tested = subject({ ...THREE, duration: '2s' }, { protocol, invariants });
+  return explore(searchFor({ subject: tested, seed: '1' }), { runs: 60 });
+}
+
+slow('no slow disk uses up the time that a check at the end counts on (seed 1)', () => {
+  expect(backs(100).found).toBeNull();
+  expect(backs(50).found?.violation.invariant).toBe('writer/done');
+});
