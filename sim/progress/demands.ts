@@ -138,12 +138,21 @@ export function askFurther(world: World, plan: Plan): boolean {
     if (world.violation !== null || !hasDecided()) break;
     if (!awaitLaggards(world, plan)) break;
   }
-  if (round === furtherRounds && missedNews !== undefined && missNews(world, missedNews)) {
-    awaitIdleMembers(world);
+  if (round === furtherRounds && missedNews !== undefined) {
+    withoutClients(world, () => missNews(world, missedNews) && awaitIdleMembers(world));
   }
   const { invariants } = world.config;
   const isOpen = waitingChecks(invariants).some(({ id }) => isAwaited(world, id));
   return !isOpen || awaitAnswers(world, invariants, 0, true);
+}
+
+/** A cluster is never idle while its clients reach it, and their next write repairs a member. */
+function withoutClients(world: World, step: () => void): void {
+  const clients = world.clients.map(({ id }) => id);
+  if (clients.length === 0 || !hasIdleCheck(world)) return step();
+  perform(world, { kind: 'partition', sides: [world.nodeIds, clients] });
+  step();
+  perform(world, { kind: 'heal', what: 'partitions' });
 }
 
 function requestDecision(world: World, plan: Plan, hasDecided: () => boolean): boolean {
