@@ -4,6 +4,7 @@ import { simulate } from 'schism';
 import { redis } from 'schism/stand-ins';
 import { expect, test } from 'vitest';
 import { showsDefect } from '../../sim/engine/index.ts';
+import { errorPrintedLast } from '../../sim/programs/cluster/checks/exception-lines.ts';
 import { exitKindOf } from '../../sim/programs/cluster/checks/exit-kind.ts';
 import type { ProgramState } from '../../sim/programs/cluster/protocol.ts';
 import { endOf } from '../../sim/programs/linux/ending.ts';
@@ -57,6 +58,11 @@ const afterLogin = (status: string) =>
   `response.writeHead(response.req.url === '/v1/login' ? 200 : ${status}).end();`;
 const writesGet = (status: number) =>
   `response.writeHead(method === 'GET' ? 200 : ${status}).end();`;
+const catching = (main: string): Service => ({
+  onClose: `(async () => { ${main} })()
+    .catch((error) => { console.error(error); process.exit(1); });`,
+  restart: '1s',
+});
 
 // prettier-ignore
 slow.each<[string, string, Service]>([
@@ -105,6 +111,15 @@ slow.each<[string, string, Service]>([
       (async () => null.close())();`,
     restart: '1s',
   }],
+  ['logs a defect, exits, and is restarted', EXIT, catching('null.close();')],
+  ['logs a failed assertion, exits, and is restarted', EXIT,
+    catching("require('assert').strictEqual(1, 2);")],
+  ['logs a failed fetch, exits, and is restarted', 'passed',
+    catching("await fetch('http://db:2');")],
+  ['logs a refused connection, exits, and is restarted', 'passed',
+    catching("await require('events').once(require('net').connect(2, 'db'), 'connect');")],
+  ['logs a handled defect, and exits for another reason', 'passed',
+    catching("try { null.a; } catch (error) { console.error(error); } throw 'no db';")],
   ['lacks a listener, and is restarted', 'failed service/no-exit',
     { onClose: "require('net').connect(2, 'db');", restart: '1s' }],
 ])('a service that %s: %s', async (_, expected, given) => {
@@ -156,8 +171,27 @@ test.each([
   ['deliberate', 1, ['2026/01/02 15:04:05 lost the lease: connection refused']],
   ['deliberate', 1, ['Error: no db', '    at open (/app/a.js:1:1)']],
 ])('the exit of an executable is %s: %i %j', (kind, code, printed) => {
-  const state = { life: { lastTick: { said: [], stderr: '' } } } as unknown as ProgramState;
-  expect(exitKindOf(endOf(code << 8, printed, []), state, true)).toBe(kind);
+  const ended = endOf(code << 8, printed, []);
+  const state = { ended, life: { lastTick: { said: [], stderr: '' } } } as unknown as ProgramState;
+  expect(exitKindOf(ended, state, true)).toBe(kind);
+});
+
+const AT = '\n    at main (/app/a.js:1:1)';
+const asJson = (message: string) =>
+  JSON.stringify({ err: { type: 'TypeError', stack: `TypeError: ${message}${AT}` }, msg: 'bye' });
+
+test.each([
+  ['TypeError: a', [`Cannot start: TypeError: a${AT}`]],
+  ['TypeError: a', ['TypeError: a', AT.slice(1)]],
+  ['TypeError: a', [asJson('a')]],
+  ['TypeError: fetch failed', [asJson('fetch failed')]],
+  ['TypeError: terminated', [`TypeError: terminated${AT} {\n  [cause]: RangeError: a${AT}\n}`]],
+  ['Error: no db', [`TypeError: a${AT}`, `Error: no db${AT}`]],
+  [undefined, [`TypeError: a${AT}`, 'no db']],
+  [undefined, [`TypeError: a${AT}`, `Outage: no db${AT}`]],
+  [undefined, ['handled a TypeError: a']],
+])('the error that was printed last is %s: %j', (error, prints) => {
+  expect(errorPrintedLast(prints)).toBe(error);
 });
 
 test('an error of the network is no defect', () => {

@@ -46,6 +46,19 @@ describe.skipIf(isSkipped('the real node', missingC))('the real node', () => {
     );
   });
 
+  test('judges a defect that a program logs before it exits', async () => {
+    const logging = (bug: string) => {
+      const run = file(`require('timers/promises').setTimeout(100).then(() => { ${bug} })
+        .catch((error) => { console.error(error); process.exit(1); });
+        setInterval(() => {}, 1000);`);
+      return confirm({ programs: { a: { run, restart: '1s' } } });
+    };
+    await expect(logging('null.a;')).resolves.toBeUndefined();
+    await expect(logging(`try { ${DIFFERS} } catch { null.a; }`)).rejects.toThrow(
+      /only in the sim/,
+    );
+  });
+
   test('takes no crash of a simulated peer for a confirmation', async () => {
     const crashingAt = (ms: number) => ({
       run: file(`setTimeout(() => { ${DIFFERS} }, ${ms}); setInterval(() => {}, 1000);`),

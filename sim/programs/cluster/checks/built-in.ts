@@ -5,7 +5,7 @@ import { UNSETTLED_WARNING } from '../../machine/index.ts';
 import { serverOf } from '../phases/processes.ts';
 import type { ProgramState } from '../protocol.ts';
 import { crashText } from './survival.ts';
-import { swallowedBy } from './exit-kind.ts';
+import { loggedAtExit, swallowedBy } from './exit-kind.ts';
 import { SupervisedExits } from './supervised.ts';
 
 const stateOf = (node: NodeView | undefined) => (node?.state ?? null) as ProgramState | null;
@@ -74,7 +74,9 @@ class Exits implements Monitor {
     const handled = state.ended?.error === undefined ? swallowedBy(state) : undefined;
     const texts = handled === undefined ? [text] : [handled, text];
     const facts = texts.map((one) => ({ text: one, node: node.id }));
-    return exit && { ...exit, facts: [...exit.facts, ...facts] };
+    const logged = why === 'defect' && handled === undefined ? loggedAtExit(state) : undefined;
+    const cause = logged === undefined ? '' : ` after it logged ${logged}`;
+    return exit && { ...exit, message: exit.message + cause, facts: [...exit.facts, ...facts] };
   }
 
   tallied(): readonly string[] {

@@ -102,3 +102,19 @@ export function exceptionOfStack(stack: string): PrintedException {
   const [error = ''] = stack.split('\n', 1);
   return { error, place: FRAME.exec(stack)?.[1] };
 }
+
+/** What follows the message of a printed error: its frames, its fields and its causes. */
+const AFTER_MESSAGE = /^(?:\s|[}\]]|caused by: |$)/i;
+const NAME_AND_MESSAGE = /\b\w*Error(?: \[\w+\])*: .*/;
+
+/** The first line of the JavaScript error with whose stack these prints end, also inside JSON. */
+export function errorPrintedLast(prints: readonly string[]): string | undefined {
+  const lines = prints.flatMap((text) => text.split(/\n|\\n/));
+  const last = lines.findLastIndex((line) => !AFTER_MESSAGE.test(line));
+  const toFrame = lines.slice(last + 1).findIndex((line) => FRAME.test(line));
+  if (last < 0 || toFrame < 0) return undefined;
+  // The message of a failed assertion has several lines, of which the last is empty.
+  const from = lines[last + toFrame] === '' ? 0 : last;
+  const heading = lines.slice(from, last + 1).findLast((line) => NAME_AND_MESSAGE.test(line));
+  return NAME_AND_MESSAGE.exec(heading ?? '')?.[0];
+}

@@ -2,7 +2,9 @@
 import { showsDefect } from '../../../engine/index.ts';
 import type { End } from '../../machine/index.ts';
 import type { ProgramState } from '../protocol.ts';
+import { hasReport } from '../reports/scan.ts';
 import { crashIdentity, isMadeByUser } from './crash-key.ts';
+import { errorPrintedLast } from './exception-lines.ts';
 
 /** `unhandled`: an error that nothing has caught, but that a fault may have caused. */
 export type ExitKind = 'defect' | 'unhandled' | 'deliberate';
@@ -17,15 +19,21 @@ export function swallowedBy({ life, reporter }: ProgramState): string | undefine
   return life.lastTick.swallowed ?? reporter?.swallowed;
 }
 
+/** The error that a Node.js program has printed last of all, in the tick in which it has exited. */
+export function loggedAtExit({ ended, life }: ProgramState): string | undefined {
+  if (ended === null || ended.error !== undefined) return undefined;
+  return errorPrintedLast(life.lastTick.said.filter((text) => !hasReport(text)));
+}
+
 export function exitKindOf(end: End, state: ProgramState, isAfterFault: boolean): ExitKind {
   if (end.code === 0) return 'deliberate';
   const tick = state.life.lastTick;
   const { code, error, summary } = tick.crash ?? end;
   // A handler of uncaught errors may exit, but that makes no defect deliberate.
   const [thrown, handled] = [error, swallowedBy(state)].map((one) => one?.split('\n', 1)[0]);
-  // A program may log a handled error in the step in which it exits for another reason.
+  // Only its last words count: it may log a handled error, and then exit for another reason.
   const key = error === undefined ? undefined : crashIdentity('', end, tick).key;
-  if (showsDefect(summary ?? thrown, handled, key)) return 'defect';
+  if (showsDefect(summary ?? thrown, handled, key, loggedAtExit(state))) return 'defect';
   if (error === undefined) return 'deliberate';
   if (summary !== undefined)
     return code > KILLED || UNCAUGHT.test(error) ? 'unhandled' : 'deliberate';
