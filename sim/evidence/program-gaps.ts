@@ -23,27 +23,39 @@ export function earlyExits(scenario: Scenario, tally: Readonly<Tally>): Reason[]
 /** An id without a digit looks like a kind of its own, but seldom comes again in another run. */
 const LEAST_RUNS = 3;
 
-/** The kinds of writes that never succeeded. Beside one that did, only a 5xx counts. */
-function unservedWrites(tally: Readonly<Tally>): { request: string; status: number }[] {
-  const succeeded = new Set(namesIn(tally, 'write-request-succeeded'));
-  const failed = recordsIn(tally, 'write-request-failed');
-  if (succeeded.size === 0) return failed;
+type Unserved = readonly { readonly request: string; readonly status: number }[];
+
+/** The kinds of requests that got a 5xx without any fault, and that never succeeded. */
+function broken(tally: Readonly<Tally>, access: 'read' | 'write'): Unserved {
+  const succeeded = new Set(namesIn(tally, `${access}-request-succeeded`));
   const least = Math.min(LEAST_RUNS, tally.runs ?? 0);
-  return failed.filter(
+  return recordsIn(tally, `${access}-request-failed`).filter(
     ({ request, status, count }) => status >= 500 && count >= least && !succeeded.has(request),
   );
 }
 
-/** Neither reads nor a login may hide that a write always fails. A 4xx may be intended. */
-export function failedWrites(tally: Readonly<Tally>): Reason[] {
-  const failed = unservedWrites(tally);
-  if (failed.length === 0) return [];
+function listed(requests: Unserved): string[] {
+  return requests
+    .slice(0, MOST_SHOWN)
+    .map(({ request, status }) => `${printable(request)} (${status})`);
+}
+
+/** The requests that succeed must not hide a kind that always fails. */
+export function failedRequests(tally: Readonly<Tally>): Reason[] {
   const statuses = namesIn(tally, 'status').map(Number);
   // `no-request-succeeded` says more.
   if (statuses.length > 0 && !statuses.some((status) => status < 400)) return [];
-  const operations = failed
-    .slice(0, MOST_SHOWN)
-    .map(({ request, status }) => `${printable(request)} (${status})`);
+  const operations = listed(broken(tally, 'read'));
+  const ofReads = operations.length === 0 ? [] : [reason('read-always-fails', { operations })];
+  return [...failedWrites(tally), ...ofReads];
+}
+
+/** A 4xx may be intended. Beside a write that has succeeded, it does not count at all. */
+function failedWrites(tally: Readonly<Tally>): Reason[] {
+  const hasWritten = namesIn(tally, 'write-request-succeeded').length > 0;
+  const failed = hasWritten ? broken(tally, 'write') : recordsIn(tally, 'write-request-failed');
+  if (failed.length === 0) return [];
+  const operations = listed(failed);
   const message =
     `these writes never succeeded: ${operations.join(', ')}; correct the request or the ` +
     'service, or skip service/recovery if that answer is intended';

@@ -17,7 +17,7 @@ import { catalogue } from '../load/registry/index.ts';
 import { lieWarnings } from './lies.ts';
 import { inEveryRun, runsByCheck, untestedIn } from './outcomes.ts';
 import { lockWarnings } from './locks.ts';
-import { checksEndedEarly, earlyExits, failedWrites, unsavedEdits } from './program-gaps.ts';
+import { checksEndedEarly, earlyExits, failedRequests, unsavedEdits } from './program-gaps.ts';
 import { progressWarnings } from './progress.ts';
 import { electionWarnings, raftReasons } from './raft-inconclusive.ts';
 import { reason, rowOf, type Reason } from '../reasons/index.ts';
@@ -65,7 +65,7 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
     ...unsavedEdits(scenario, tally),
     ...(tally['orders-differ'] ? [reason('order-unstated', {})] : []),
     ...earlyExits(scenario, tally),
-    ...failedWrites(tally),
+    ...failedRequests(tally),
     ...idleFaultWarnings(scenario, tally),
     ...(names.length === 0 ? [] : [reason('value-only-in-code', { names })]),
     ...(problem === undefined ? [] : [reason('raft-other-shape', { problem })]),

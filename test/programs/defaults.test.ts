@@ -56,6 +56,9 @@ const everyOther = (wait: string) => `if (count++ % 2 === 0) response.end(); els
 const LOGIN = "await (await fetch('http://app/v1/login', { method: 'POST' })).text();";
 const afterLogin = (status: string) =>
   `response.writeHead(response.req.url === '/v1/login' ? 200 : ${status}).end();`;
+const PROBE = "await (await fetch('http://app/leader')).text();";
+const probeGets = (status: number) =>
+  `response.writeHead(response.req.url === '/leader' ? ${status} : 200).end();`;
 const writesGet = (status: number) =>
   `response.writeHead(method === 'GET' ? 200 : ${status}).end();`;
 const catching = (main: string): Service => ({
@@ -85,6 +88,15 @@ slow.each<[string, string, Service]>([
     { answer: afterLogin('500'), call: LOGIN + POST }],
   ['fails only its first write', 'passed',
     { answer: afterLogin('count++ ? 200 : 500'), call: LOGIN + POST }],
+  ['fails every read', 'inconclusive read-always-fails',
+    { answer: afterLogin('500'), call: LOGIN + GET }],
+  ['fails one of two kinds of reads', 'inconclusive read-always-fails',
+    { answer: probeGets(502), call: PROBE + GET }],
+  ['fails every read, and says so', 'passed',
+    { answer: afterLogin('500'), call: LOGIN + GET, more: { skip: ['service/recovery'] } }],
+  ['fails only its first read', 'passed',
+    { answer: afterLogin('count++ ? 404 : 500'), call: LOGIN + GET }],
+  ['tells a probe that it is a standby', 'passed', { answer: probeGets(503), call: PROBE + GET }],
   ['refuses every write', 'passed', { answer: writesGet(403), call: GET + POST }],
   ['answers 501 to some reads', 'passed',
     { answer: 'response.writeHead(count++ % 2 ? 501 : 200).end();' }],

@@ -176,6 +176,8 @@ export interface NamedFacts extends Record<FormerCheckKind, string> {
   'result-ignored': string;
   /** A program has accepted this kind of HTTP request, which writes. */
   'write-request-succeeded': string;
+  /** A program has answered this kind of HTTP request, which reads, with a status below 500. */
+  'read-request-succeeded': string;
   /** The client of this request stopped waiting for it, although no fault was near. */
   abandoned: string;
   /** This operation was open when its process had nothing left to run. */
@@ -280,6 +282,8 @@ export interface RecordFacts {
   'exit-in-outage': { exit: string; fault: string; afterMs: number };
   /** A program has given this status to an HTTP request that writes, before any fault. */
   'write-request-failed': { request: string; status: number };
+  /** The same for a request that reads, and a 5xx other than 503. */
+  'read-request-failed': { request: string; status: number };
   /** What a check of a service lacked, so that it had nothing to judge. */
   'check-lacks': { invariant: string; lack: ServiceLack };
   /** What no Raft server got to. `isOptional`: the test has its own checks, and asked for none. */

@@ -31,6 +31,15 @@ export const serviceRows = {
     grade: 'untested',
     needsLog: true,
   },
+  'read-always-fails': {
+    message: [
+      'these reads never succeeded: {operations};',
+      'correct the request or the service, or skip service/recovery if that answer is intended',
+    ],
+    grade: 'untested',
+    mayBeBadLuck: true,
+    isSymptom: true,
+  },
   'write-invalid': {
     message: [
       '`{statement}` never succeeded: {error};',

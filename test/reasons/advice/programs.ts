@@ -147,6 +147,7 @@ export const ofPrograms: Advice = {
     ),
   ],
   'stops-without-faults': 'names no setting',
+  'read-always-fails': 'names no setting',
   'write-invalid': [
     gone('with `skip`', run({ ...failingWrite.fields, ...SKIPPING_WRITES }, failingWrite.files)),
   ],

@@ -87,6 +87,12 @@ export const ofPrograms: Examples = {
       'rules.mjs': 'export const always = { whole: ({ app }) => !app.some((one) => one.broken) };',
     },
   ),
+  'read-always-fails': run(SERVICE, {
+    ...service("response.writeHead(response.req.url === '/' ? 200 : 500).end();"),
+    'client.mjs': `export default async () => {
+      for (const path of ['/', '/orders']) await (await fetch('http://app' + path)).text();
+    };`,
+  }),
   'write-invalid': run(failingWrite.fields, failingWrite.files),
 
   'history-no-read': operating([WRITE]),

@@ -5,7 +5,7 @@ import { isCalm } from '../hangs.ts';
 import { lateUs, recoveryUs, SLOW_US } from '../progress.ts';
 import { seconds, ServiceMonitor, stateOf, type Seen } from './monitor.ts';
 import { isConnected, isFailure, kindOf, mayBeIntended, type Route } from './routes.ts';
-import { NO_WRITES, withRequest, writeFacts } from './writes.ts';
+import { NONE_SERVED, servedFacts, withRequest } from './served.ts';
 
 /** A rare request may fail once or twice at random. */
 const LEAST_FAILURES = 3;
@@ -30,7 +30,7 @@ export class Recovery extends ServiceMonitor {
   private askedAt = -1;
   /** Since when the node of the last success has not listened: it only serves old connections. */
   private drainsSince: number | null = null;
-  private writes = NO_WRITES;
+  private served = NONE_SERVED;
 
   protected lack(world: World): ServiceLack | null {
     if (!this.hasRequests) return 'request';
@@ -54,7 +54,7 @@ export class Recovery extends ServiceMonitor {
     for (const request of [...requests.filter(({ outcome }) => outcome !== 'open'), ...left]) {
       this.askedAt = Math.max(this.askedAt, request.at);
       for (const isKind of [false, true]) this.note(index, request, isKind);
-      this.writes = withRequest(this.writes, request, lastFault === null);
+      this.served = withRequest(this.served, request, lastFault === null);
     }
     return null;
   }
@@ -165,7 +165,7 @@ export class Recovery extends ServiceMonitor {
     const dead = world.lastFault === null ? this.dead(world) : [];
     const route = dead.find(({ kind, isKind }) => isKind && !this.unreliable.has(kind));
     if (route) return [runFact('stopped-without-faults', failureText(route))];
-    return [...super.tallied(world), ...writeFacts(this.writes)];
+    return [...super.tallied(world), ...servedFacts(this.served)];
   }
 
   /** Overtime stops as soon as the service has recovered. */
