@@ -136,7 +136,8 @@ export function unusedKeys(scenario: Scenario): UnusedKey[] {
 /** The key that rules out the outages for which the scenario asks. */
 function keyAgainstOutages(scenario: Scenario): ScenarioKey | null {
   if (scenario.total_outages !== true) return null;
-  if (scenario.allowed_faults !== undefined) return scenario.drawsFaults ? 'faults' : 'allowed_faults';
+  if (scenario.allowed_faults !== undefined)
+    return scenario.drawsFaults ? 'faults' : 'allowed_faults';
   return mayLie(scenario.network_assumptions) ? 'network_assumptions.byzantine' : null;
 }
 

@@ -8,7 +8,7 @@ import { slow } from '../helpers/slow.ts';
 const { folder, search } = classProject();
 const [raft, glue] = ['raft', 'node'].map((name) =>
   readFileSync(`test/examples/consensus/${name}.ts`, 'utf8'),
-);
+) as [string, string];
 
 /** A leader tells each follower of a new commit index only once, as in etcd-io/etcd#3170. */
 const tellsOnce = raft.replace('  readonly #votes', '  readonly #told = new Set();\n$&').replace(

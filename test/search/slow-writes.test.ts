@@ -138,9 +138,12 @@ function backs(last: number) {
       },
     },
   };
-  const monitor = {
+  const monitor: Monitor = {
     afterEvent: () => null,
-    atEnd: ({ nodes }) => (nodes[0].state?.pages < 100 ? { message: 'late', facts: [] } : null),
+    atEnd({ nodes }) {
+      const state = nodes[0]?.state as { pages: number } | null;
+      return state !== null && state.pages < 100 ? { message: 'late', facts: [] } : null;
+    },
     fork: () => monitor,
   };
   const invariants = [{ id: 'writer/done', title: 'done', source: 'none', create: () => monitor }];

@@ -8,7 +8,7 @@ import { quoted } from '../../own-protocol/paxos.ts';
 
 const folder = temporaryFolder();
 
-function run(files, scenario) {
+function run(files: Record<string, string>, scenario: string) {
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
   const args = ['run', join(folder, scenario), '--seed', '1', '--no-trace', '--no-html'];
   return cliProcess(args, ['--no-harmony-temporal']);
