@@ -5,7 +5,7 @@ import { cli } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
 import { classProject, moduleWith } from './project.ts';
 
-const { run, search } = classProject();
+const { folder, run, search } = classProject();
 const LYING = { cluster_config: { nodes: 4 }, network_assumptions: { byzantine: ['n1'] } };
 
 /** n1 proposes, and three votes decide. They stay private, and each signature covers a digest. */
@@ -206,4 +206,10 @@ slow.each([
   const { text, trace } = await run(QUOTING, { ...LYING, network_assumptions: network, schedule });
   expect(text).toContain(`valid: ${valid}`);
   expect((await cli(['replay', trace])).out).toContain('the same run');
+});
+
+slow('a node that signs a small number also signs another one (seed 1)', async () => {
+  const scenario = 'test/released/37887f12a/class-lies.yaml';
+  const { out } = await cli(['search', scenario, '-s1', '-n50', '-j1', '--out', `${folder}/`]);
+  expect(out).toContain('✗ consensus/agreement');
 });

@@ -48,6 +48,14 @@ test("a class's digest, request or large number may be new", () => {
   expect(forms.fits({ type: 'A', digest: '9a41b7c3', text: 'x=2', value: 10_002 })).toBe(true);
 });
 
+test.each<[Part, Part]>([
+  [{ type: 'Propose', x: 7 }, { x: 8 }],
+  [{ type: 'consensus', t: 1, value: 7 }, { value: 8 }],
+  [{ type: 'Message', t: 1, value: 'red' }, { value: 'blue' }],
+])('the small value in %j may be new', (truth, change) => {
+  expect(new Forms([truth], true).fits({ ...truth, ...change })).toBe(true);
+});
+
 test('a certificate may hold a vote of another kind, and a value may be new', () => {
   const vote = (type: string, digest = 'c0ffee') => ({ type, digest });
   const forms = new Forms([vote('precommit'), { type: 'proposal', proof: [vote('prevote')] }]);

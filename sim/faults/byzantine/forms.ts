@@ -29,6 +29,9 @@ interface Item {
 const WORD = /^(?:[A-Za-z_-]{3,}|[A-Z]+)$/;
 /** A class may wrap its messages, and name their kinds `2`, `p1a` or `bft.vote/v1`. */
 const CODE = /^(?!n\d+$|(?:.*\d){5})[\w.:/-]+$/;
+/** A message of such a type is no envelope, so its codes are data. */
+const NAMES_A_STEP = /propos|prepare|commit|vote|accept|promise|decide|echo|ready|view|round/i;
+const NAMES_A_VALUE = /(?:value|digest|hash|block|decision|estimate)$/i;
 const NAMES_A_NODE = /(?:author|sender|signer|from|replica|node|proposer|voter)(?:_?id)?$/i;
 /** Each key of a table has a digit, as slots, nodes and digests do. So do a few fields. */
 const DATA_KEY = /\d/;
@@ -99,11 +102,12 @@ export class Forms {
 const isWord = (value: unknown): boolean => typeof value === 'string' || typeof value === 'number';
 const kindIn = ({ name, value }: Item): string => `${name}=${String(value)}`;
 
-/** To take data for a kind only loses the lies with a new value. The opposite would accuse. */
+/** To take data for a kind loses the lies with a new value. The opposite would accuse. */
 function mayNameKind({ name, value }: Item, type: unknown, ofClass: boolean): boolean {
-  if (!isWord(value) || isPlace(name, value)) return false;
+  if (!isWord(value) || isPlace(name, value) || (ofClass && NAMES_A_VALUE.test(name))) return false;
   if (type === UNTYPED || name === '$body' || NAMES_A_TYPE.test(name)) return true;
-  if (ofClass && CODE.test(String(value)) && !NAMES_A_NODE.test(name)) return true;
+  const mayBeWrapped = ofClass && !NAMES_A_STEP.test(String(type));
+  if (mayBeWrapped && CODE.test(String(value)) && !NAMES_A_NODE.test(name)) return true;
   return typeof value === 'string' && (value === type || WORD.test(value));
 }
 
