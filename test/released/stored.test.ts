@@ -27,12 +27,15 @@ import { slow } from '../helpers/slow.ts';
 import { inFolder } from '../pipeline/table/results.ts';
 import { rawTrace, samplesLike } from './samples.ts';
 
+// The files of 0.15.0 hold only a reference to this secret.
+vi.stubEnv('API_TOKEN', 'made-up-token-92be15');
+
 const root = temporaryFolder();
 const newFolder = (): string => mkdtempSync(join(root, 'reader-'));
 const textOf = (path: string): string => readFileSync(path, 'utf8');
 
 /** `npm test` has the cheap readers of the latest release's files. */
-const tierOf = (path: string) => (path.includes('/37887f12a/') ? test : slow);
+const tierOf = (path: string) => (path.includes('/34901a5a1/') ? test : slow);
 
 async function exitsWith(codes: readonly number[], ...args: string[]): Promise<Result> {
   const result = await cli(args);

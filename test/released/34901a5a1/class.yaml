@@ -1,0 +1,3 @@
+name: a class chooses again after a restart
+protocol: ./class.mjs
+cluster_config: { nodes: 3 }

@@ -1,0 +1,3 @@
+export default async function client({ http }) {
+  await http('http://app').get('/');
+}

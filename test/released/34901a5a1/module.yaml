@@ -1,0 +1,3 @@
+name: a choice is announced before it is durable
+protocol: ./module.mjs
+cluster_config: { nodes: 3 }

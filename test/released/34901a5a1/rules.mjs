@@ -1,0 +1,1 @@
+export const always = { leaderless: (nodes) => nodes.every((node) => !node.leads) };
