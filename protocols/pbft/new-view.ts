@@ -18,7 +18,7 @@ import type {
   ViewChange,
 } from './messages.ts';
 import * as notes from './notes.ts';
-import { acceptOrder, noteAssigned, onPrePrepare } from './normal-case.ts';
+import { acceptOrder, noteAssigned, onPrePrepare, slotWith } from './normal-case.ts';
 import { relayWaiting } from './requests.ts';
 import { areDistinct, quorumOf, type PbftRules } from './rules.ts';
 import {
@@ -181,10 +181,15 @@ function enterView(
   state.viewChanges = Object.freeze(state.viewChanges.filter((other) => other.view > view));
   state.assigned = {};
   state.lastAssigned = assignments[assignments.length - 1]?.sequence ?? base.sequence;
-  startFrom(rules, state, base, effects);
   const batches = prePrepares.map((order) => knownBatch(state, order));
   rules.keepBatches(state);
   clearSlots(state);
+  // The view's first write has all of O, or a crash could free one of its numbers.
+  prePrepares.forEach((order, i) => {
+    if (order.sequence <= state.stable.sequence) return;
+    state.slots.set(slotWith(state, order, batches[i] ?? null));
+  });
+  startFrom(rules, state, base, effects);
   rules.reviseTentative(state, prePrepares, effects);
   effects.persist();
   prePrepares.forEach((order, i) => {

@@ -151,7 +151,7 @@ export function acceptOrder(
 }
 
 /** A copy of the slot with this pre-prepare, whose votes have yet to be counted. */
-function slotWith(state: PbftState, order: OrderHeader, batch: Batch | null) {
+export function slotWith(state: PbftState, order: OrderHeader, batch: Batch | null) {
   const slot = draftOf(slotAt(state, order.sequence));
   slot.prePrepare = order;
   slot.batch = batch;

@@ -97,3 +97,29 @@ test('a backup may prepare another request if a crash has lost its first prepare
   ];
   expect(violated(4, steps, { network_assumptions: { byzantine: ['n1'] } })).toBeNull();
 });
+
+test('a primary that crashes after the first write of its view keeps the numbers of O', () => {
+  const steps = [
+    'request n1 put x 1',
+    'deliver n1 disk',
+    'deliver n2<-n1 PrePrepare',
+    'deliver n2 disk',
+    'deliver n1<-n2 Prepare',
+    'deliver n2 disk',
+    'fire n2 view-change',
+    'deliver n1 disk',
+    'deliver n2 disk',
+    'deliver n1<-n2 ViewChange',
+    'deliver n1 disk',
+    'deliver n2<-n1 ViewChange',
+    'deliver n2 disk',
+    'crash n2',
+    'restart n2',
+    'request n2 put x 2',
+  ];
+  const scenario = { protocol: 'pbft', cluster_config: { nodes: 3 }, disk: { sync_ms: 1 } };
+  const text = JSON.stringify({ ...scenario, schedule: steps, after_schedule: 'stop' });
+  const { view, isActive, slots } = runText(text, '1').nodes[1]?.state as PbftState;
+  const values = slots.list.map(({ batch }) => batch?.[0]?.command);
+  expect([view, isActive, values]).toMatchObject([1, true, [{ value: 1 }, { value: 2 }]]);
+});
