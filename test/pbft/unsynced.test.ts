@@ -119,7 +119,8 @@ test('a primary that crashes after the first write of its view keeps the numbers
   ];
   const scenario = { protocol: 'pbft', cluster_config: { nodes: 3 }, disk: { sync_ms: 1 } };
   const text = JSON.stringify({ ...scenario, schedule: steps, after_schedule: 'stop' });
-  const { view, isActive, slots } = runText(text, '1').nodes[1]?.state as PbftState;
+  const state = runText(text, '1').nodes[1]?.state;
+  const { view, isActive, slots } = state as PbftState;
   const values = slots.list.map(({ batch }) => batch?.[0]?.command);
   expect([view, isActive, values]).toMatchObject([1, true, [{ value: 1 }, { value: 2 }]]);
 });
