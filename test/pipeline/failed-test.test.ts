@@ -90,5 +90,5 @@ slow('few runs of a class look for harm, and the report says how to go on (seed 
   const [, runs] = /No harm was found in\s+(\d+)\s+further/.exec(text) ?? [];
   expect(code, text).toBe(1);
   expect(Number(runs), text).toBeLessThan(200);
-  expect(text).toMatch(/skip:\s+\[own\/step\]/);
+  expect(text).toMatch(/skip:\s+\['own\/step'\]/);
 });
