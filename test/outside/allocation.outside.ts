@@ -34,8 +34,10 @@ test('the time limit ends a loop, also if it fires during a check of its memory'
     import { beginTick, watchAllocation } from ${source('allocation.ts')};
     import { runtime } from ${source('runtime.ts')};
     watchAllocation();
-    // The check reads this first, so it lasts until the time limit.
-    runtime.current = { get startOptions() { writeSync(1, 'checking\\n'); for (;;); } };
+    // The check reads this first, so it lasts until the time limit. A later one returns at once.
+    runtime.current = {
+      get startOptions() { runtime.current = null; writeSync(1, 'checking\\n'); for (;;); },
+    };
     beginTick();
     const loop = 'for (const all = []; ; ) if (all.length < 3e7) all.push(1);';
     try {
