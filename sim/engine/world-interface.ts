@@ -272,6 +272,8 @@ export interface Adversary {
   readonly warning?: (Pick<Finding, 'message' | 'facts'> & { readonly id: string }) | null;
   /** Called when a message has been handled, before the invariants. */
   arrived?(world: World, event: PendingEvent): void;
+  /** Called when a correct node has thrown, before `doubtfulLie` is read. */
+  threw?(): void;
   /** Chooses the Byzantine nodes. Called once, before any node starts. */
   begin(world: World): void;
   /** True from the moment a node is marked until the end of the run. */

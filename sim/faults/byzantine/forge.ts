@@ -57,12 +57,13 @@ export function lieOf(
       ? signedWithKeys(world, { from: node, to }, laidOut(edited))
       : signed(world, to, edited);
   if (lie === null || known === 'any' || known?.fits(lie) === true) return lie as Plain;
-  const fits = (said: typeof seen.said): boolean => {
+  const fits = (said: typeof seen.said, allowsNewCodes: boolean): boolean => {
     const truths = said.map(({ message }) => laidOut(message));
-    return new Forms(truths, isClass).fits(lie);
+    return new Forms(truths, isClass).fits(lie, allowsNewCodes);
   };
   // Most lies fit the latest message of their type, which is far cheaper to read than all.
-  return fits(seen.ofType(edited).slice(-1)) || fits(seen.said) ? (lie as Plain) : null;
+  const isFit = fits(seen.ofType(edited).slice(-1), false) || fits(seen.said, isClass);
+  return isFit ? (lie as Plain) : null;
 }
 
 /** A lie about a message in flight. Null if the edit gives none. */

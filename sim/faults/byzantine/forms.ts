@@ -16,6 +16,7 @@ interface Place {
   /** One of its values was data, so the field does not name the kind of its record. */
   isData: boolean;
   count: number;
+  readonly codes: Set<unknown>;
 }
 
 /** A value in a message. `beside` are the fields of the record around it. */
@@ -63,14 +64,21 @@ export class Forms {
         if (type === 'record') withLayout(place.layouts, fieldsOf(value as Part));
       }
       const kind = kindIn(item);
+      if (codes.includes(item)) this.placeAt(path).codes.add(value);
       if (codes.includes(item)) this.kinds.set(kind, withLayout(this.kinds.get(kind), beside));
       else if (isWord(value)) this.placeAt(path).isData = true;
     }
   }
 
-  fits(message: Part): boolean {
+  /** With `allowsNewCodes`, a field that may as well be data can have any new value. */
+  fits(message: Part, allowsNewCodes = false): boolean {
     const items = itemsIn(message);
-    const codes = items.filter((one) => isWord(one.value) && !this.places.get(one.path)?.isData);
+    const isCode = (item: Item): boolean => {
+      const place = this.places.get(item.path);
+      if (!isWord(item.value) || place?.isData === true) return false;
+      return !allowsNewCodes || namesKind(item, message) || place?.codes.has(item.value) === true;
+    };
+    const codes = items.filter(isCode);
     const isKnownIn = (scope: string, item: Item): boolean => {
       const place = this.places.get(scope + item.path);
       if (place?.types.has(exactTypeOf(item)) !== true) return false;
@@ -86,6 +94,13 @@ export class Forms {
     );
   }
 
+  /** Whether the message does not fit, and has a field that may be its kind or just data. */
+  doubts(message: Part): boolean {
+    const isUnclear = (item: Item): boolean =>
+      mayNameKind(item, message['type'], this.ofClass) && !namesKind(item, message);
+    return itemsIn(message).some(isUnclear) && !this.fits(message);
+  }
+
   /** In a class, a code outside all lists may name the kind of the whole message. */
   private scopesOf(codes: readonly Item[]): string[] {
     const outer = codes.filter(({ path }) => this.ofClass && !path.includes('*'));
@@ -94,7 +109,13 @@ export class Forms {
 
   private placeAt(path: string): Place {
     if (!this.places.has(path))
-      this.places.set(path, { types: new Set(), layouts: new Map(), isData: false, count: 0 });
+      this.places.set(path, {
+        types: new Set(),
+        layouts: new Map(),
+        isData: false,
+        count: 0,
+        codes: new Set(),
+      });
     return this.places.get(path) as Place;
   }
 }
@@ -102,7 +123,11 @@ export class Forms {
 const isWord = (value: unknown): boolean => typeof value === 'string' || typeof value === 'number';
 const kindIn = ({ name, value }: Item): string => `${name}=${String(value)}`;
 
-/** To take data for a kind loses the lies with a new value. The opposite would accuse. */
+function namesKind({ name, value }: Item, message: Part): boolean {
+  return NAMES_A_TYPE.test(name) || value === message['type'];
+}
+
+/** To take a kind for data would accuse a class that throws on an unknown kind. */
 function mayNameKind({ name, value }: Item, type: unknown, ofClass: boolean): boolean {
   if (!isWord(value) || isPlace(name, value) || (ofClass && NAMES_A_VALUE.test(name))) return false;
   if (type === UNTYPED || name === '$body' || NAMES_A_TYPE.test(name)) return true;

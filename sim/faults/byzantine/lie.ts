@@ -14,6 +14,8 @@ import { findMessage } from '../effects/one-message.ts';
 import type { Performed } from '../performed.ts';
 import { adversaryOf } from './adversary.ts';
 import { logForgery } from './forged.ts';
+import { Forms } from './forms.ts';
+import type { Part } from './parts.ts';
 import { delay, type ByzantineAdversary } from './state.ts';
 import { resigned, withoutGuessedTags } from './signatures.ts';
 import { signedWithKeys, slotsIn, type Link } from './signing.ts';
@@ -139,6 +141,10 @@ function opened(
     adversary.doubtfulLie ??= { code: BORROWED_LIE, text: `${name} from another run` };
   }
   if (openSignatures === null) return draft;
+  const truths = adversary.memory.ofType(typeOf(draft)).map(({ payload }) => payload as Part);
+  if (new Forms(truths, true).doubts(draft as Part)) {
+    adversary.unclearLie ??= `${name} with a value that may be an unknown kind`;
+  }
   const lie = { ...openSignatures.opened(world, draft, adversary.keysOf(world, from)) } as Payload;
   const signatures = slotsIn(lie as object).map(({ signature }) => signature);
   ledger.told(lie, {

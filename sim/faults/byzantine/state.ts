@@ -2,7 +2,7 @@
  * The adversary's state: the Byzantine nodes, their collusion and their active behaviours. When
  * such a node sends a message, a behaviour may schedule a separate, named fault that alters it.
  */
-import { hashPlain, mix, mixString, type AnyMessage } from '../../engine/index.ts';
+import { hashPlain, MALFORMED_LIE, mix, mixString, type AnyMessage } from '../../engine/index.ts';
 import type { Adversary, FaultAction, PendingEvent } from '../../engine/index.ts';
 import type { AttackLack, Plain, Signature, Warning, World } from '../../engine/index.ts';
 import type { ByzantineFault } from '../fault.ts';
@@ -70,6 +70,8 @@ export class ByzantineAdversary implements Adversary {
   openSignatures: OpenSignatures | null = null;
   ledger = new Ledger();
   doubtfulLie: Exclude<Adversary['doubtfulLie'], undefined> = null;
+  /** A lie that a parser may reject. It excuses an exception, but no other violation. */
+  unclearLie: string | null = null;
   /** The nodes and clients that have signed anything. */
   signers: readonly string[] = [];
   /** What the attack on a class has had to do without. */
@@ -149,6 +151,11 @@ export class ByzantineAdversary implements Adversary {
 
   arrived(world: World, event: PendingEvent): void {
     this.ledger.arrived(world, event);
+  }
+
+  threw(): void {
+    if (this.unclearLie === null) return;
+    this.doubtfulLie ??= { code: MALFORMED_LIE, text: this.unclearLie };
   }
 
   get warning(): Warning | null {

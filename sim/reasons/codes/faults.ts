@@ -125,8 +125,9 @@ export const faultRows = {
   },
   'malformed-lie': {
     message: [
-      'a correct node failed in {runs} of the runs, after a lie without a field that true messages',
-      'always have; that is a bug unless a parser rejects such a message before your class gets it',
+      'a correct node failed in {runs} of the runs, after a lie with a missing field or an',
+      'unknown kind; that is a bug unless a parser rejects such a message',
+      'before your class gets it',
     ],
     grade: 'note',
     isAboutStep: true,
