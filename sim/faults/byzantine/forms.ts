@@ -16,6 +16,7 @@ interface Place {
   /** One of its values was data, so the field does not name the kind of its record. */
   isData: boolean;
   count: number;
+  /** Its values that may name a kind. */
   readonly codes: Set<unknown>;
 }
 
@@ -63,10 +64,11 @@ export class Forms {
         place.types.add(exactTypeOf(item));
         if (type === 'record') withLayout(place.layouts, fieldsOf(value as Part));
       }
-      const kind = kindIn(item);
-      if (codes.includes(item)) this.placeAt(path).codes.add(value);
-      if (codes.includes(item)) this.kinds.set(kind, withLayout(this.kinds.get(kind), beside));
-      else if (isWord(value)) this.placeAt(path).isData = true;
+      if (codes.includes(item)) {
+        const kind = kindIn(item);
+        this.kinds.set(kind, withLayout(this.kinds.get(kind), beside));
+        this.placeAt(path).codes.add(value);
+      } else if (isWord(value)) this.placeAt(path).isData = true;
     }
   }
 
