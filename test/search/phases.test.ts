@@ -8,9 +8,9 @@ import type { MutantEntry } from '../../sim/scenario/index.ts';
 import { explore, faultless, only, SearchContext, StepNotes } from '../../sim/search/index.ts';
 import { demandProgress } from '../progress/demand.ts';
 import { worldOf, type Found } from '../../sim/search/index.ts';
-import { phases } from '../../sim/search/phases/index.ts';
+import { phases, phasesRunner } from '../../sim/search/phases/index.ts';
 import { stalls } from '../../sim/search/strategies/stalls.ts';
-import { followSteps } from '../../sim/trace/index.ts';
+import { followSteps, type Step } from '../../sim/trace/index.ts';
 import { amount } from '../helpers/amount.ts';
 import { cleanProtocol } from '../helpers/clean-protocols.ts';
 import { errors, subjectWith } from '../helpers/mutant-trial.ts';
@@ -39,11 +39,37 @@ slow.each(deep.slice(0, amount(1, 2)))(
   },
 );
 
+const faultsIn = (steps: readonly Step[], kind: string) =>
+  steps.filter(({ fault }) => fault?.kind === kind).length;
+
+const timesOutAtOnce = (steps: readonly Step[]) =>
+  steps.some(({ identity }, i) => {
+    const [client, event] = identity.split(' ');
+    return event === 'invoke' && steps[i + 1]?.identity.startsWith(`${client} timeout`);
+  });
+
+slow.each<[string, string, (steps: readonly Step[]) => boolean]>([
+  ['have many duplicates', '2pc-votes-for-lost-work', (steps) => faultsIn(steps, 'repeat') > 3],
+  ['have no administrative command', 'ring-first-answer', (steps) => !faultsIn(steps, 'request')],
+  ['make a client leave its node', 'proxy-crosswire', timesOutAtOnce],
+])('a fair share of the runs of phases %s (seed 1)', (_, id, isMeant) => {
+  const { makeWorld, scope, seed } = phasesOf(id);
+  const play = phasesRunner(new SearchContext(makeWorld, scope, seed));
+  let meant = 0;
+  for (let number = 0; number < 100; number++) {
+    const notes = new StepNotes();
+    play(number, scope.horizon, (world) => notes.watch(world));
+    if (isMeant(notes.steps)) meant++;
+  }
+  expect(meant).toBeGreaterThan(25);
+  expect(meant).toBeLessThan(75);
+});
+
 test.each([
   ['paxos-nack-missing', 'multi-paxos/liveness'],
   ['pbft-backup-timer-not-started', 'pbft/liveness'],
 ])('the check of `stalls` finds that %s violates %s', (id, invariant) => {
-  const target = { subject: searchedSubject(mutantNamed(id)), seed: '2', strategy: stalls.name };
+  const target = { subject: searchedSubject(mutantNamed(id)), seed: '1', strategy: stalls.name };
   const { found } = explore(searchFor(target), { runs: 500 });
   expect(found?.violation.invariant).toBe(invariant);
 });

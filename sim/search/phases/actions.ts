@@ -8,6 +8,8 @@ import { needsLeader } from './leadership.ts';
 
 /** Without a leader a request may go to any node, where it can start an election. */
 const ANY_NODE_PERCENT = 50;
+/** An administrative command changes the cluster, which may hide a bug of its ordinary work. */
+const ONLY_CLIENTS_ONE_IN = 4;
 /** A burst leaves some nodes out, so that they fall an epoch behind. */
 const SPARED_ONE_IN = 3;
 
@@ -28,12 +30,15 @@ export function operation(
   const toAnyone = chooser.percent(lacksLeader ? ANY_NODE_PERCENT : settings.misdirected);
   const one = valueOf(salt, world.nodes.length);
   const focus = chooser.percent(settings.focus) && isPeer(observationOf(world, one)) ? one : -1;
+  const hasOnlyClients =
+    world.clients.length > 0 && valueOf(mix(salt, -1), ONLY_CLIENTS_ONE_IN) === 0;
   // The requests for one node are adjacent, ordered by kind.
   let last = -1;
   let kind = 0;
   return chooser.pick(ChoiceClass.client, (i) => {
     const event = choices.at(i);
     if (event !== null) return event.kind === EventKind.invoke ? 100 : 0;
+    if (hasOnlyClients) return 0;
     const actor = choices.actor(i);
     kind = actor === last ? kind + 1 : 0;
     last = actor;
@@ -49,12 +54,14 @@ export function isIdle(chooser: Chooser, client: number): boolean {
   return chooser.pick(ChoiceClass.client, (i) => invokes(i) && choices.actor(i) === client) >= 0;
 }
 
-export function clientTimer(chooser: Chooser): number {
-  const isTimer = (i: number) => chooser.choices.at(i)?.kind === EventKind.clientTimer;
-  const choice = chooser.pick(ChoiceClass.client, isTimer);
+/** Fires a timer of the client `only`, or of any client. */
+export function clientTimer(chooser: Chooser, only = -1): number {
+  const { choices, planned } = chooser;
+  const isTimer = (i: number) => choices.at(i)?.kind === EventKind.clientTimer;
+  const isMeant = (i: number) => isTimer(i) && (only < 0 || choices.actor(i) === only);
+  const choice = chooser.pick(ChoiceClass.client, isMeant);
   if (choice < 0) return -1;
   // A timeout sends nothing itself. The retry timer that follows does.
-  const { choices, planned } = chooser;
   const client = choices.actor(choice);
   const deliveries = choices.startOf(ChoiceClass.client);
   planned.push(() =>

@@ -12,6 +12,8 @@ const RELEASE_LATEST_PERCENT = 50;
 const RELEASE_GROUP_PERCENT = 30;
 /** The newer message may follow the stale one, or stay held so that it repairs nothing. */
 const DELIVER_BOTH_PERCENT = 50;
+/** A restarted node no longer knows which messages it has handled. */
+const RESTART_BEFORE_BACKLOG_PERCENT = 20;
 
 /** This many messages count as recent. */
 const LATEST = 4;
@@ -26,6 +28,8 @@ export class Deliveries {
   /** Messages that the filter has not seen yet. All other messages in flight are held. */
   private readonly fresh: PendingEvent[] = [];
   private readonly slowWrites: PendingEvent[] = [];
+  /** By type: the number of messages that have arrived. */
+  private readonly arrived = new Map<string, number>();
   /** A message type that first arrives after this event counts as rare. */
   private readonly usualUntil: number;
   /** The id of the newest delivery so far. */
@@ -149,29 +153,41 @@ export class Deliveries {
     return choice;
   }
 
-  /** Messages that the sender considers lost arrive in order, just before its recovery message. */
+  /**
+   * Messages that the sender considers lost arrive in order, just before its recovery message. The
+   * receiver may restart first.
+   */
   private backlogBefore(event: PendingEvent): number | null {
     const { chooser } = this;
     if (!chooser.percent(chooser.settings.backlog)) return null;
     const isMeant = (old: PendingEvent) => isAhead(old, event) && old.from === event.from;
     const backlog = this.latest(LONGEST_BACKLOG, isMeant).reverse();
     if (backlog.every((old) => typeOf(old) === typeOf(event))) return null;
-    const [first, ...rest] = backlog.slice(0, 1 + chooser.below(backlog.length));
-    chooser.planned.push(...[...rest, event].map((next) => () => this.indexOf(next)));
-    return this.indexOf(first);
+    const arriving = [...backlog.slice(0, 1 + chooser.below(backlog.length)), event];
+    if (chooser.percent(RESTART_BEFORE_BACKLOG_PERCENT))
+      chooser.planned.push(...chooser.restartOf(event.actor));
+    chooser.planned.push(...arriving.map((next) => () => this.indexOf(next)));
+    return chooser.nextPlanned();
   }
 
-  /** The duplicate goes through the filter, and the original is held. */
+  /**
+   * The duplicate arrives immediately, and the original is held. The nth message of a type is
+   * duplicated n times less often than the first, so heartbeats do not use up the budget.
+   */
   private duplicateOf(event: PendingEvent): number | null {
-    const { chooser } = this;
-    const { choices, settings } = chooser;
-    if (!chooser.percent(settings.duplicate)) return null;
+    const { chooser, arrived } = this;
+    const { choices, settings, planned } = chooser;
+    if (settings.duplicates === 0) return null;
+    const nth = (arrived.get(typeOf(event)) ?? 0) + 1;
+    arrived.set(typeOf(event), nth);
+    if (chooser.below(nth) >= settings.duplicates) return null;
     const start = choices.startOf(ChoiceClass.duplicate);
     const count = (choices.ends[ChoiceClass.duplicate] as number) - start;
     const place = placeAmong(count, (i) => choices.repeatable(i), event);
-    const isIt = (i: number) => i === start + place;
-    const choice = chooser.pick(ChoiceClass.duplicate, isIt);
-    return choice < 0 ? null : choice;
+    const choice = chooser.pick(ChoiceClass.duplicate, (i) => i === start + place);
+    if (choice < 0) return null;
+    planned.unshift(() => this.indexOf(this.arrivals()[0] ?? event));
+    return choice;
   }
 
   /** The deliveries that are new since the last call, oldest first. */

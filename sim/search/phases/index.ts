@@ -65,12 +65,13 @@ export function phasesRuns(context: SearchContext, variant: Variant): Runs {
 
 /** Raises the budgets: progress uses up operations, and a consistent deception takes many lies. */
 function widened(scope: Scope, variant: Variant): Scope {
-  const { operations, crashes, lies } = scope;
+  const { operations, crashes, duplicates, lies } = scope;
   const ofSeries = variant === 'series' && operations > 0 ? SERIES_REQUESTS : 0;
   return {
     ...scope,
     operations: 8 * operations + ofSeries,
     crashes: 2 * crashes,
+    duplicates: 8 * duplicates,
     lies: 8 * lies,
   };
 }

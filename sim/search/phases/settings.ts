@@ -68,8 +68,8 @@ const VALUES = {
   twin: [0, 0, 0, 15],
   /** A Byzantine node starts a phase as its twin or with amnesia. */
   twinAtPhase: [0, 0, 90],
-  /** A copy of a message is held back. */
-  duplicate: [0, 0, 5],
+  /** A copy of this many first messages of each type is held back, and of fewer later ones. */
+  duplicates: [0, 0, 2],
   /** Byzantine nodes forge a type of message. */
   lying: [0, 20, 40, 70],
 } as const;
