@@ -89,13 +89,13 @@ export const ofRules: Advice = {
     ),
   ],
   'progress-left-open': [
-    fitting('without `electorates`', search(24, OWN, own(waitingForHours)), {
+    fitting('without `electorates`', search(48, OWN, own(waitingForHours)), {
       says: ['observe `electorates`'],
     }),
     fitting(
       'with `electorates`',
       search(
-        24,
+        48,
         OWN,
         own(
           waitingForHours.replace('({ decisions })', '({ decisions, electorates: [host.nodes] })'),

@@ -93,7 +93,7 @@ export const ofModules: Examples = {
     ),
   ),
   'progress-stalled': search(24, { ...OWN, options: { flaw: 'forgets-n3' } }, own(sequencer)),
-  'progress-left-open': search(24, OWN, own(waitingForHours)),
+  'progress-left-open': search(48, OWN, own(waitingForHours)),
   'idle-member-stays-behind': search(100, OWN, own(learningLazily)),
   'progress-check-cut': search(24, OWN, own(floodingStall)),
   'violated-while-node-down': search(64, OWN, own(rollCall(3, undefined))),
