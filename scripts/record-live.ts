@@ -80,7 +80,7 @@ async function photographReport(): Promise<void> {
     spawnSync(process.execPath, [join(root, 'scripts/sim.mjs'), ...words], { cwd: folder });
   copyFileSync(join(root, 'scenarios/raft/hidden-error.yaml'), join(folder, 'hidden-error.yaml'));
   schism('search', 'hidden-error.yaml', '--jobs', '1');
-  await photograph('out/hidden-error-3.html', '', '.story [aria-current=true]', 'viewer.png');
+  await photograph('out/hidden-error-8.html', '', '.story [aria-current=true]', 'viewer.png');
 }
 
 /** Saves a page of the temporary folder as a picture in docs/, once it shows `selector`. */

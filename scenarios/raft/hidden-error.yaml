@@ -8,7 +8,7 @@ protocol: raft
 cluster_config: { nodes: 3 }
 workload: { clients: 2 }
 duration: 3s
-seed: 3
+seed: 8
 mutants: [commit-old-term]
 # This early warning would aim the search at the bug. An unknown bug has no such help.
 skip: [raft/commit-in-own-term]

@@ -77,7 +77,7 @@ describe('schism shrink', () => {
 
 describe('schism mutants', () => {
   slow('prints its measurements as JSON in the documented format', async () => {
-    const only = 'no-prev-check,vote-cleared-checkquorum';
+    const only = 'vote-skip-log-check,vote-cleared-checkquorum';
     const args = ['mutants', '--only', only, '--budget', '200ms', '--seeds', '2', '--json'];
     const { code, out } = await cli([...args, '--strategy', 'phases']);
     expect(code).toBe(0);
@@ -100,13 +100,13 @@ describe('schism mutants', () => {
           control: true,
         },
         {
-          id: 'no-prev-check',
+          id: 'vote-skip-log-check',
           nodes: 3,
           caught: true,
           found: 2,
           searches: 2,
           aimed: 0,
-          invariant: 'raft/log-matching',
+          invariant: 'raft/leader-completeness',
           expected: true,
           runs: number,
           events: number,

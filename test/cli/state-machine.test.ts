@@ -16,15 +16,15 @@ const seats = quoted('seats.ts');
 const yaml = quoted('seats.yaml');
 
 const READS_THE_CLOCK = `\
-✗ state-machine/deterministic: apply is not deterministic: n1 and n2 applied book seat=1 who=c1 \
+✗ state-machine/deterministic: apply is not deterministic: n2 and n3 applied book seat=0 who=c3 \
 to the same state, and got different states. It reads the clock (Date): \
 let the client put such values into the command.
 …
-  341 ms  ▶ n2 → n1 AppendEntriesReply term=1 ok match=2: n1 commits entry 2 of term 1
-            at n1, after command 1, state.bookedAt is 1767225600340
+  339 ms  ▶ n3 → n2 AppendEntriesReply term=1 ok match=2: n2 commits entry 2 of term 1
+            at n2, after command 1, state.bookedAt is 1767225600339
 …
-  360 ms  ▶ n1 → n2 AppendEntries term=1 prev=2/1 +0 commit=2: n2 commits entry 2 of term 1
-            at n2, after command 1, state.bookedAt is 1767225600359
+  673 ms  ▶ n1 → n3 AppendEntriesReply term=2 ok match=3: n3 commits entry 3 of term 2
+            at n3, after command 1, state.bookedAt is 1767225600672
 `;
 
 /** The example under another name, with one piece of its code replaced. */

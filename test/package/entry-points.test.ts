@@ -91,10 +91,10 @@ test('a search that finds nothing says how far it went', async () => {
 
 slow('a search that finds a violation rejects with story, page and replay command', async () => {
   const said = await search('../../scenarios/raft/hidden-error.yaml', { out }).catch(String);
-  expect(said).toMatch(/✗ raft\/leader-completeness: [^]*hidden-error.yaml with seed 3/);
+  expect(said).toMatch(/✗ raft\/leader-completeness: [^]*hidden-error.yaml with seed 8/);
   expect(said).toContain('becomes leader of term');
-  expect(said).toContain(join(out, 'hidden-error-3.html'));
-  expect(said).toContain(`npx --no schism replay ${join(out, 'hidden-error-3.msgpack')}`);
+  expect(said).toContain(join(out, 'hidden-error-8.html'));
+  expect(said).toContain(`npx --no schism replay ${join(out, 'hidden-error-8.msgpack')}`);
 });
 
 test('a search names what is wrong with its arguments', async () => {

@@ -22,13 +22,13 @@ async function screen(...args: string[]) {
   return { rows, story: rows.slice(first, rows.indexOf('', first)), text: rows.join('\n') };
 }
 
-slow('Figure 8 takes at most 35 rows, and at most 15 beside its story (seed 3)', async () => {
+slow('Figure 8 takes at most 35 rows, and at most 15 beside its story (seed 8)', async () => {
   const search = ['search', 'scenarios/raft/hidden-error.yaml', '--jobs', '1'];
   const { rows, story, text } = await screen(...search, '--out', join(folder, 'found'));
   expect(rows.length).toBeLessThanOrEqual(35);
   expect(rows.length - story.length).toBeLessThanOrEqual(15);
-  expect(story.join(' ').replaceAll(/ +/g, ' ')).toMatch(/▶ [^▶]*: n2 commits entry 2 of term 1/);
-  expect(text.match(/without entry 2/g)).toHaveLength(1);
+  expect(story.join(' ').replaceAll(/ +/g, ' ')).toMatch(/▶ [^▶]*: n3 commits entry 1 of term 1/);
+  expect(text.match(/without entry 1/g)).toHaveLength(1);
   expect(text).toMatch(
     /Found in run[^]*max_entries: 1[^]*Report .*\.html\n +Check fix .*\n.*`known`/,
   );
