@@ -67,7 +67,7 @@ slow.each([
   ['directory-leader-skipped', '1'],
   ['txn-reads-take-no-locks', '1'],
   // About one run in a thousand finds it.
-  ['ring-gossips-to-dead-owner', '11'],
+  ['ring-gossips-to-dead-owner', '2'],
 ])('a search finds %s in its scenario (seed %s)', async (id, seed) => {
   const mutant = mutants().find((one) => one.id === id) as MutantEntry;
   const input = JSON.stringify(mutantScenario(mutant, entryOf(mutant)));
