@@ -138,7 +138,7 @@ function* searchOf(
     portfolio: portfolioFor(defaultPortfolio, {
       mayLie: mayLie(scenario.network_assumptions),
     }),
-    seed: '1',
+    seed: '2',
   };
   let runs = 0;
   let shortest: Shortened | null = null;
