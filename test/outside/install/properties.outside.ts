@@ -88,7 +88,7 @@ test('the first property judges four Rafts', async () => {
   save(votesTwice);
   const failed = await project.run(runTests, 1);
   expect(failed).toContain('1 failed (1)');
-  expect(unfolded(failed)).toMatch(/n2 becomes leader of term 1.*n3 becomes leader of term 1/);
+  expect(unfolded(failed)).toMatch(/n1 becomes leader of term 1.*n2 becomes leader of term 1/);
   expectExcerpt(page, report, failed);
   await expectDiagram(project);
   await followFailures(project, failed);
