@@ -63,7 +63,10 @@ export function phasesRuns(context: SearchContext, variant: Variant): Runs {
   };
 }
 
-/** Raises the budgets: progress uses up operations, and a consistent deception takes many lies. */
+/**
+ * Raises the budgets: progress uses up operations, each type of message gets duplicates, and a
+ * consistent deception takes many lies.
+ */
 function widened(scope: Scope, variant: Variant): Scope {
   const { operations, crashes, duplicates, lies } = scope;
   const ofSeries = variant === 'series' && operations > 0 ? SERIES_REQUESTS : 0;
