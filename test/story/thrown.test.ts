@@ -1,10 +1,11 @@
 /** Every report of an exception has its file and line. */
+import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import * as fc from 'fast-check';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { require as requireWithTsx } from 'tsx/cjs/api';
 import { expect, test } from 'vitest';
-import { reportingTo, schedules, subject } from 'schism/property';
-import { paperRules, raft } from 'schism/protocols/raft';
+import { inSource } from '../../sim/support/package/index.ts';
 import { cli, cliProcess, temporaryFolder } from '../cli/harness.ts';
 import { withSlashes } from '../helpers/paths.ts';
 import { slow } from '../helpers/slow.ts';
@@ -71,20 +72,23 @@ test('an error of the engine has the line of its call, and a thrown text has non
   expect(text.out).not.toContain('thrown at');
 });
 
+test('a source map of another compilation of the file gives no line, not a wrong one', () => {
+  const file = join(folder, 'twice.ts');
+  writeFileSync(file, 'export function first() {}\n\nexport function second() {}\n');
+  // tsx compiles it to fewer lines than the copy in which the frame stands.
+  requireWithTsx(file, import.meta.url);
+  const frame = { name: 'second', file: pathToFileURL(file).href, line: 30, column: 1 };
+  expect(inSource(frame)).toEqual({ name: 'second', file });
+});
+
+/**
+ * This has a process of its own. Node keeps one source map for each file, and other tests have tsx
+ * compile a second copy of Raft.
+ */
 slow('a property names the line in the sources of Raft, and that of its caller', () => {
-  const keepBefore: typeof paperRules.keepBefore = (_log, message) =>
-    paperRules.keepBefore(null as never, message); // the caller
-  const protocol = raft({ ...paperRules, keepBefore });
-  const property = fc.property(
-    schedules(subject({ protocol: './raft.ts', cluster_config: { nodes: 3 } }, { protocol })),
-    (run) => run.holds(),
-  );
-  let report = '';
-  try {
-    fc.assert(property, { seed: 1, reporter: reportingTo(folder) });
-  } catch (error) {
-    report = (error as Error).message;
-  }
+  const script = fileURLToPath(new URL('./throwing-raft.ts', import.meta.url));
+  const args = ['--import', './scripts/sources/register.mjs', script, folder];
+  const report = spawnSync(process.execPath, args, { encoding: 'utf8' }).stdout;
   const [inner, outer] = [
     ...report.matchAll(/(?:thrown at|called from) .*?\((.+?):(\d+):\d+\)/g),
   ].map(([, file = '', line]) => readFileSync(file, 'utf8').split('\n')[Number(line) - 1]);

@@ -37,8 +37,9 @@ export function inSource(frame: Frame): Frame {
   const map = file === script ? undefined : findSourceMap(script);
   if (map === undefined) return INLINED.test(script) ? { name, file } : { ...frame, file };
   const entry: Partial<SourceMapping> = map.findEntry(line - 1, column - 1);
-  const { originalSource, originalLine = 0, originalColumn = 0 } = entry;
-  if (originalSource === undefined) return { name, file };
+  const { originalSource, originalLine = 0, originalColumn = 0, generatedLine } = entry;
+  // If two loaders have compiled the file, Node holds only the later map, which may not fit.
+  if (originalSource === undefined || generatedLine !== line - 1) return { name, file };
   return { name, file: fileOf(originalSource), line: originalLine + 1, column: originalColumn + 1 };
 }
 
