@@ -194,3 +194,23 @@ slow('nor one that only a cached setup has read', { timeout: 400_000 }, () => {
   for (const seed of [1, 2]) expect(schism(`run one.yaml -s ${seed}`, 1)).toContain('Error: ***');
   expect(leaks()).toEqual([]);
 });
+
+slow('a failure replays after its secret has changed and moved to the environment', () => {
+  const scenario = (token: string): string => `
+programs:
+  api: { run: ./api.mjs }
+  app: { run: ./app.mjs, after: [api], env: { API_TOKEN: ${token} } }
+duration: 1s`;
+  const { schism } = project({
+    'api.mjs': `import { createServer } from 'node:http';
+      createServer((_, response) => response.end()).listen(80);`,
+    'app.mjs': `await fetch('http://api/', { headers: { token: process.env.API_TOKEN } });
+      throw new Error('wrong');`,
+    'old.yaml': scenario(secret('old')),
+    'new.yaml': scenario(secret('new')),
+  });
+  const variables = { API_TOKEN: secret('new') };
+  schism('run old.yaml -s 1 --out old.msgpack', 1);
+  schism('run new.yaml -s 1 --out new.msgpack', 1, variables);
+  expect(schism('replay new.msgpack', 0, variables)).toContain('the same run');
+});

@@ -12,7 +12,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { assert, describe, expect, test, vi } from 'vitest';
+import { assert, beforeEach, describe, expect, test, vi } from 'vitest';
 import { parse } from 'yaml';
 import manifest from '../../package.json' with { type: 'json' };
 import { digest } from '../../sim/frontends/campaign/records.ts';
@@ -27,12 +27,17 @@ import { slow } from '../helpers/slow.ts';
 import { inFolder } from '../pipeline/table/results.ts';
 import { rawTrace, samplesLike } from './samples.ts';
 
-// The files of 0.15.0 hold only a reference to this secret.
-vi.stubEnv('API_TOKEN', 'made-up-token-92be15');
-
 const root = temporaryFolder();
 const newFolder = (): string => mkdtempSync(join(root, 'reader-'));
 const textOf = (path: string): string => readFileSync(path, 'utf8');
+
+beforeEach(() => {
+  // The files of 0.15.0 hold only a reference to this secret.
+  vi.stubEnv('API_TOKEN', 'made-up-token-92be15');
+  // Those of 0.14.0 state another value for the same test, which the cache of secrets would keep.
+  vi.stubEnv('XDG_CACHE_HOME', newFolder());
+  return () => vi.unstubAllEnvs();
+});
 
 /** `npm test` has the cheap readers of the latest release's files. */
 const tierOf = (path: string) => (path.includes('/34901a5a1/') ? test : slow);

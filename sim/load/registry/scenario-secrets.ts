@@ -126,8 +126,16 @@ export function withoutSecrets(text: string): string {
     ([secret, { name, part }]) => partsOf(process.env[name] ?? '').get(part) !== secret,
   );
   const secrets = new Map(stated.map(([secret, source]) => [sourceText(source), secret]));
-  if (secrets.size > 0) for (const key of cacheKeysOf(Draft.of(hidden))) cacheSecrets(key, secrets);
+  for (const key of cacheKeysOf(Draft.of(hidden))) {
+    if (secrets.size > 0 || isOutdated(key, sources)) cacheSecrets(key, secrets);
+  }
   return hidden;
+}
+
+/** The cache comes before the environment, so it must not keep an earlier value of a secret. */
+function isOutdated(key: unknown, sources: ReadonlyMap<string, SecretSource>): boolean {
+  const cached = cachedSecrets(key);
+  return [...sources].some(([secret, one]) => (cached?.get(sourceText(one)) ?? secret) !== secret);
 }
 
 /** Like `withSecrets`, once the env files have been read. */
