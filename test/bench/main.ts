@@ -1,6 +1,14 @@
 /** `npm run bench [-- name …] [--json]`: measures; the figures are of this machine, now. */
 import { parseArgs } from 'node:util';
+import { UsageError } from '../../sim/support/io/index.ts';
 import { tableOf, type Row } from './table.ts';
+
+/** Any other field is printed as JSON, unless there is a `text`. */
+type Result = object & {
+  readonly goals?: Row[];
+  readonly text?: string;
+  readonly hasFailed?: boolean;
+};
 
 interface Bench {
   readonly what: string;
@@ -18,10 +26,6 @@ const benches: Readonly<Record<string, Bench>> = {
     what: 'events per CPU second in timed runs, in the default search and with a trace',
     run: async () => (await import('./throughput.ts')).throughputBench(),
   },
-  class: {
-    what: 'one Raft as a class and as a protocol: runs per second, and the time to ten bugs',
-    run: async () => (await import('./class/measure.ts')).classBench(),
-  },
   'class-packages': {
     what: 'how much faster a class is with a shared package (goal: 2 wherever that is advised)',
     onRequest: true,
@@ -29,7 +33,7 @@ const benches: Readonly<Record<string, Bench>> = {
   },
   'class-lies': {
     what: 'processor time of a value of a PBFT class with lies, beside one without (goal: 3)',
-    run: async () => (await import('./whole-class/lies.ts')).classLiesBench(),
+    run: async () => (await import('./class-lies.ts')).classLiesBench(),
   },
   'own-module': {
     what: 'events per CPU second of Raft as a module and as a class, beside the built-in one',
@@ -185,30 +189,10 @@ const benches: Readonly<Record<string, Bench>> = {
     onRequest: true,
     run: async () => (await import('./short-property.ts')).shortPropertyBench(values),
   },
-  'numbered-pbft': {
-    what: "which missing checks the guide's property with lies finds in a PBFT class",
+  finds: {
+    what: "the odds that the guide's test finds each bug of a class, and its false alarms",
     onRequest: true,
-    run: async () => (await import('./numbered-pbft/index.ts')).numberedPbftBench(values),
-  },
-  'height-pbft': {
-    what: "which bugs the guide's property with lies finds in a PBFT class with signed headers",
-    onRequest: true,
-    run: async () => (await import('./height-pbft/index.ts')).heightPbftBench(values),
-  },
-  'planted-pbft': {
-    what: "which of eight further missing checks in PBFT classes the guide's property finds",
-    onRequest: true,
-    run: async () => (await import('./planted-pbft/index.ts')).plantedPbftBench(values),
-  },
-  'planted-chains': {
-    what: "which of eight published bugs in a Tendermint and a HotStuff the guide's property finds",
-    onRequest: true,
-    run: async () => (await import('./planted-chains/index.ts')).plantedChainsBench(values),
-  },
-  'whole-class': {
-    what: "how many of the planted bugs the guide's tests find in a Raft, Paxos and PBFT class",
-    onRequest: true,
-    run: async () => (await import('./whole-class/index.ts')).wholeClassBench(values),
+    run: async () => (await import('./finds/index.ts')).findsBench(values),
   },
   shrink: {
     what: 'how short violating runs become, and what it takes',
@@ -314,6 +298,10 @@ const { values, positionals } = parseArgs({
     sample: { type: 'string' },
     // For `deep-bugs`, which also takes `only`, `seed` and `time`.
     without: { type: 'string' },
+    // For `finds`, which also takes `only`, `seed`, `time`, `columns` and `against`.
+    quick: { type: 'boolean' },
+    store: { type: 'boolean' },
+    check: { type: 'boolean' },
   },
   allowPositionals: true,
 });
@@ -326,12 +314,19 @@ if (unknown.length > 0) {
   process.exit(2);
 }
 
+function exitIfMistake(error: unknown): never {
+  if (!(error instanceof UsageError)) throw error;
+  console.error(error.message);
+  process.exit(2);
+}
+
 const usual = Object.keys(benches).filter((name) => benches[name]?.onRequest !== true);
-const results: Record<string, object> = {};
+const results: Record<string, Result> = {};
 for (const name of positionals.length > 0 ? positionals : usual) {
   const bench = benches[name] as Bench;
   console.error(`${name}: ${bench.what}`);
-  results[name] = await bench.run();
+  results[name] = await bench.run().catch(exitIfMistake);
+  if (results[name].hasFailed === true) process.exitCode = 1;
 }
 if (values.json === true) {
   const [only, other] = Object.values(results);
@@ -339,9 +334,11 @@ if (values.json === true) {
 } else {
   const rows: Row[] = [];
   for (const [name, result] of Object.entries(results)) {
-    const { goals = [], ...details }: { goals?: Row[] } = result;
+    const { goals = [], text, ...details } = result;
     rows.push(...goals);
-    if (Object.keys(details).length > 0) console.log(`${name} ${JSON.stringify(details, null, 2)}`);
+    if (text !== undefined) console.log(text);
+    else if (Object.keys(details).length > 0)
+      console.log(`${name} ${JSON.stringify(details, null, 2)}`);
   }
   if (rows.length > 0) console.log(`\n${tableOf(rows)}`);
 }

@@ -4,7 +4,7 @@ import { catalogue } from '../../sim/load/registry/index.ts';
 import { openScenario, type Subject } from '../../sim/load/run/index.ts';
 import { searchOf } from '../../sim/pipeline/index.ts';
 import { exploreBatch } from '../../sim/search/index.ts';
-import { runByHand } from './by-hand.ts';
+import { buildThisCheckout, measure, VALUES } from './finds/measure.ts';
 import { figure, type Row } from './table.ts';
 
 const PROTOCOLS = {
@@ -54,8 +54,14 @@ export async function ownModuleBench(): Promise<object> {
       limit: 'its messages are copied, and its state is checked for plain data after each handler',
     });
   }
-  const [byHand] = ratesOf([(turn) => runByHand(turn, TIMED_EVENTS)]);
-  return { ...rates, 'the example class in a simulator written by hand': byHand, goals };
+  return { ...rates, 'the example class in the plain simulator': await plainRate(), goals };
+}
+
+async function plainRate(): Promise<number> {
+  buildThisCheckout();
+  const trial = { name: 'example', test: 0, checkout: '.', firstSeed: 1, values: VALUES };
+  const { work, seconds } = await measure({ ...trial, searcher: 'plain', budget: { seconds: 5 } });
+  return Math.round(work / seconds);
 }
 
 async function opened(protocol: string): Promise<Subject> {

@@ -28,7 +28,7 @@ const FORMS: Readonly<Record<string, Form>> = {
   class: {
     bugs: CLASS_BUGS,
     open: (bug) =>
-      subject({ ...cluster, protocol: './test/bench/class/as-class.ts', options: { bug } }),
+      subject({ ...cluster, protocol: './test/corpus/call-raft/node.ts', options: { bug } }),
   },
 };
 

@@ -22,14 +22,18 @@ export function tableOf(rows: readonly Row[]): string {
     const wanted = 'atLeast' in goal ? `≥ ${figure(goal.atLeast)}` : `≤ ${figure(goal.atMost)}`;
     return [what, figure(measured), wanted, isMet(row) ? 'yes' : 'NO', baseline, peer];
   });
-  const widths = head.map((_, i) => Math.max(...[head, ...cells].map((of) => of[i]?.length ?? 0)));
-  const lines = [head, widths.map((width) => '-'.repeat(width)), ...cells].map(
-    (line) => `| ${line.map((cell, i) => cell.padEnd(widths[i] ?? 0)).join(' | ')} |`,
-  );
+  const lines = markdownTable(head, cells);
   const limits = rows
     .filter((row) => !isMet(row))
     .map(({ what, limit = 'no limit is known; take a profile' }) => `- ${what}: ${limit}`);
   return [...lines, ...(limits.length === 0 ? [] : ['', 'Missed:', ...limits])].join('\n');
+}
+
+export function markdownTable(head: string[], cells: readonly string[][]): string[] {
+  const widths = head.map((_, i) => Math.max(...[head, ...cells].map((of) => of[i]?.length ?? 0)));
+  return [head, widths.map((width) => '-'.repeat(width)), ...cells].map(
+    (line) => `| ${line.map((cell, i) => cell.padEnd(widths[i] ?? 0)).join(' | ')} |`,
+  );
 }
 
 /** Three significant digits. */

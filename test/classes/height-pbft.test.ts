@@ -1,11 +1,11 @@
-/** Each bug of the benchmark's PBFT does harm on plain Node, and attacks find such bugs. */
+/** Each bug of the PBFT with heights does harm on plain Node, and attacks find such bugs. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { schedules, subject } from '../../sim/frontends/property/index.ts';
-import { BUGS, NODE } from '../bench/height-pbft/index.ts';
+import { BUGS } from '../corpus/height-pbft/bugs.ts';
 import { slow } from '../helpers/slow.ts';
 
-const witnesses = '../bench/height-pbft/project/witnesses.mjs';
+const witnesses = '../corpus/height-pbft/witnesses.mjs';
 // A path in a variable keeps the class, which has no types, from the compiler.
 const { Cluster, WITNESSES } = await import(witnesses);
 
@@ -22,7 +22,7 @@ slow.each([
   [[], 30, undefined],
 ])('attacks on the class with the bugs %j', (bugs, numRuns, expected) => {
   const cluster = subject({
-    protocol: NODE,
+    protocol: './test/corpus/height-pbft/node.mjs',
     options: { bugs },
     cluster_config: { nodes: 4 },
     network_assumptions: { byzantine: true },

@@ -4,12 +4,12 @@ import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { schedules, subject } from '../../sim/frontends/property/index.ts';
-import { FLAWS } from '../bench/numbered-pbft/flaws.ts';
+import { FLAWS } from '../corpus/numbered-pbft/flaws.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
-const read = (file: string) => readFileSync(`test/bench/numbered-pbft/project/${file}`, 'utf8');
+const read = (file: string) => readFileSync(`test/corpus/numbered-pbft/${file}`, 'utf8');
 
 // About 3 runs in 100 find the first flaw, and 13 the second.
 slow.each([

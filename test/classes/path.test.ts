@@ -2,10 +2,10 @@
 import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { schedules, subject } from '../../sim/api/property.ts';
-import { RAFT_BUGS } from '../bench/whole-class/bugs.ts';
+import { RAFT_BUGS } from '../corpus/whole-class/bugs.ts';
 import { slow } from '../helpers/slow.ts';
 
-const GLUE = './test/bench/whole-class/glue/raft.ts';
+const GLUE = './test/corpus/whole-class/glue/raft.ts';
 const invariants = ['liveness/every-member-decides'];
 const bugs = Object.keys(RAFT_BUGS).filter((bug) => bug !== 'overlapping-changes');
 

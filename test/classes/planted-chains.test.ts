@@ -1,10 +1,10 @@
-/** Each bug of the benchmark `planted-chains` does harm on plain Node. */
+/** Each bug of `test/corpus/planted-chains` does harm on plain Node. */
 import { expect } from 'vitest';
-import { BUGS } from '../bench/planted-chains/bugs.ts';
+import { BUGS } from '../corpus/planted-chains/bugs.ts';
 import { slow } from '../helpers/slow.ts';
 
 // A path in a variable keeps these files, which have no types, from the compiler.
-const project = '../bench/planted-chains/project';
+const project = '../corpus/planted-chains';
 const { Cluster, load } = await import(`${project}/cluster.mjs`);
 const { WITNESSES } = await import(`${project}/witnesses.mjs`);
 

@@ -1,10 +1,10 @@
-/** Each missing check of the benchmark `planted-pbft` does harm on plain Node. */
+/** Each missing check of `test/corpus/planted-pbft` does harm on plain Node. */
 import { expect } from 'vitest';
-import { BUGS } from '../bench/planted-pbft/bugs.ts';
+import { BUGS } from '../corpus/planted-pbft/bugs.ts';
 import { slow } from '../helpers/slow.ts';
 
 // A path in a variable keeps these files, which have no types, from the compiler.
-const project = '../bench/planted-pbft/project';
+const project = '../corpus/planted-pbft';
 const { Cluster, load } = await import(`${project}/cluster.mjs`);
 const { WITNESSES } = await import(`${project}/witnesses.mjs`);
 

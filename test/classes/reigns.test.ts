@@ -9,14 +9,14 @@ import { searchFor, searchOf } from '../../sim/pipeline/index.ts';
 import { faultless, Runner, strategyOf } from '../../sim/search/index.ts';
 import type { Scope } from '../../sim/search/index.ts';
 import { reigns } from '../../sim/search/reigns/index.ts';
-import { recipeOf } from '../bench/whole-class/guide.ts';
 import { cli } from '../cli/harness.ts';
+import { LIBRARIES } from '../corpus/libraries.ts';
 import { amount } from '../helpers/amount.ts';
 import { slow } from '../helpers/slow.ts';
 import { classProject } from './project.ts';
 
 const { folder, search } = classProject();
-const RAFT = './test/bench/whole-class/glue/raft.ts';
+const RAFT = './test/corpus/whole-class/glue/raft.ts';
 const raft = { protocol: RAFT, cluster_config: { nodes: 3 } };
 
 interface Seen {
@@ -99,10 +99,10 @@ function firstViolation(runs: Iterable<Seen>): string | undefined {
   return undefined;
 }
 
-const LIBRARIES = ['raft', 'paxos', 'pbft'] as const;
-
-slow.each(LIBRARIES)('the right %s class is not accused', (library) => {
-  for (const scenario of recipeOf(library)) {
+slow.each(['raft', 'paxos', 'pbft'] as const)('the right %s class is not accused', (library) => {
+  const { folder, module, tests } = LIBRARIES[library];
+  for (const keys of tests) {
+    const scenario = { protocol: `./test/${folder}/${module}`, ...keys };
     expect(firstViolation(runsOf(scenario, amount(2, 300)))).toBeUndefined();
   }
 });
@@ -162,7 +162,7 @@ slow('a class with a first leader gets no request twice, and no check of progres
 
 // About one run in twenty finds this bug, which the other strategies miss in hundreds.
 slow('reigns find a leader that skips phase 1 with new members', () => {
-  const [scenario = raft] = recipeOf('paxos');
+  const scenario = { ...raft, protocol: './test/corpus/whole-class/glue/paxos.ts' };
   const flawed = { ...scenario, options: { bugs: ['new-members-not-prepared'] } };
   expect(firstViolation(runsOf(flawed, 200))).toBe('consensus/voting');
 });

@@ -11,8 +11,8 @@ import { attack } from '../../sim/search/attack/index.ts';
 import { libraryOf, type Library } from '../../sim/search/attack/library.ts';
 import { explore, only, SearchContext } from '../../sim/search/index.ts';
 import { checkUnderAttack } from '../../sim/search/strategies/byzantine-progress.ts';
-import { FLAWS } from '../bench/numbered-pbft/flaws.ts';
-import { applyEdit } from '../bench/whole-class/edited.ts';
+import { FLAWS } from '../corpus/numbered-pbft/flaws.ts';
+import { applyEdit } from '../corpus/edits.ts';
 import { slow } from '../helpers/slow.ts';
 import { clusterOf, type Chain } from './chains/cluster.ts';
 
@@ -133,7 +133,7 @@ export default function createNode(host) {
 
 slow.each([
   ['chains', 'hotstuff-node.ts'],
-  ['../bench/numbered-pbft/project', 'node.mjs'],
+  ['../corpus/numbered-pbft', 'node.mjs'],
 ])('it is a gap if the proposals and votes in %s have one type', (source, file) => {
   const cluster = wrapped(copyOf(source), wrapping(file));
   const search = searchOf(cluster, { seed: '1', portfolio: only(attack) });
@@ -151,7 +151,7 @@ export default function createNode(host) {
 }`;
 
 slow('the attack finds a missing check in a PBFT whose primary proposes from a timer', () => {
-  const folder = copyOf('../bench/numbered-pbft/project');
+  const folder = copyOf('../corpus/numbered-pbft');
   applyEdit(folder, { file: 'pbft.mjs', find: '', replace: '', ...FLAWS['new-view-proof'] });
   writeFileSync(join(folder, 'batching.mjs'), BATCHING);
   const cluster = subject({

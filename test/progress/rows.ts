@@ -56,7 +56,7 @@ function own(source: string, keys: object = {}, commands?: readonly string[]): R
   return { scenario: { protocol: './own.mjs', ...keys }, source, ...(commands && { commands }) };
 }
 
-const RAFT = fileURLToPath(new URL('../bench/whole-class/glue/raft.ts', import.meta.url));
+const RAFT = fileURLToPath(new URL('../corpus/whole-class/glue/raft.ts', import.meta.url));
 
 /** A right Raft. With a flaw it ignores all messages. */
 const ownRaft = `import create from ${JSON.stringify(RAFT)};

@@ -19,7 +19,7 @@ const asMutant = () => subject({ ...cluster, protocol: 'raft', mutants });
 const asModule = () =>
   subject({ ...cluster, protocol: './raft.ts' }, { protocol: mutatedRaft(mutants) });
 const asClass = (bug = 'vote-not-stored') =>
-  subject({ ...cluster, protocol: './test/bench/class/as-class.ts', options: { bug } });
+  subject({ ...cluster, protocol: './test/corpus/call-raft/node.ts', options: { bug } });
 
 const isSafe = (raft: Subject) => fc.property(schedules(raft), (run) => run.holds(SAFETY));
 

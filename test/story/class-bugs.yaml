@@ -1,4 +1,4 @@
-# A shrunk schedule for each bug of test/bench/class, as `schism search` has saved it.
+# A shrunk schedule for each bug of test/corpus/call-raft, as `schism search` has saved it.
 votes-twice:
   seed: run/4209516816
   schedule:

@@ -7,7 +7,7 @@ import { catalogue } from '../../sim/load/registry/index.ts';
 import { openScenario, subjectOf } from '../../sim/load/run/index.ts';
 import { storyFor } from '../../sim/report/index.ts';
 import { readTrace, replayPrepared, type Trace } from '../../sim/trace/index.ts';
-import { BUGS } from '../bench/class/bugs.ts';
+import { BUGS } from '../corpus/call-raft/bugs.ts';
 import { slow } from '../helpers/slow.ts';
 import { played } from './played.ts';
 import { expectWhole } from './whole.ts';
@@ -85,7 +85,7 @@ const schedules = parse(readFileSync('test/story/class-bugs.yaml', 'utf8')) as R
 
 slow.each(BUGS)('the bug %s of a class is told whole', async (bug) => {
   const scenario = {
-    protocol: './as-class.ts',
+    protocol: './node.ts',
     cluster_config: { nodes: 3 },
     options: { bug },
     network_assumptions: { loss: 0, duplicate: 0, partition_probability: 0 },
@@ -93,7 +93,7 @@ slow.each(BUGS)('the bug %s of a class is told whole', async (bug) => {
     after_schedule: 'stop',
     ...schedules[bug],
   };
-  const opened = await openScenario(JSON.stringify(scenario), 'test/bench/class/-', catalogue);
+  const opened = await openScenario(JSON.stringify(scenario), 'test/corpus/call-raft/-', catalogue);
   if (!opened.ok) throw new Error(JSON.stringify(opened.problems));
   const { story, trace, violation } = played(opened.open);
   expect(violation.invariant).toMatch(/^raft\//);

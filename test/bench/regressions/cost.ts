@@ -48,7 +48,7 @@ const forms: Record<string, (folder: string) => Promise<Fixed> | Fixed> = {
     };
   },
   property(folder) {
-    const protocol = './test/bench/class/as-class.ts';
+    const protocol = './test/corpus/call-raft/node.ts';
     const open = (bug: string) =>
       subject({ protocol, cluster_config: { nodes: 3 }, options: { bug } });
     const property = (bug: string, regressions: string) =>

@@ -32,7 +32,7 @@ const PROJECT = join(import.meta.dirname, 'project');
 const POLL_MS = 100;
 const RUNS_OF_CLASS = 1000;
 const classes: Readonly<Record<string, { readonly protocol: string; readonly bug: string }>> = {
-  raft: { protocol: './raft/as-class.ts', bug: 'leader-counts-twice' },
+  raft: { protocol: './raft/node.ts', bug: 'leader-counts-twice' },
   paxos: { protocol: './paxos/node.mjs', bug: 'first-value-wins' },
 };
 
@@ -50,7 +50,9 @@ export async function measure(checkout: string, trial: Trial, store: string): Pr
   const folder = mkdtempSync(`${store}-project-`);
   try {
     cpSync(PROJECT, folder, { recursive: true });
-    cpSync(join(import.meta.dirname, '../class'), join(folder, 'raft'), { recursive: true });
+    cpSync(join(import.meta.dirname, '../../corpus/call-raft'), join(folder, 'raft'), {
+      recursive: true,
+    });
     execFileSync('cp', ['-al', join(store, 'node_modules'), folder]);
     symlinkSync(checkout, join(folder, 'node_modules/schism'));
     return await timed(commandOf(checkout, trial, folder), folder, trial.mostSeconds);

@@ -11,11 +11,7 @@ export function clusterOf(chain: Chain | 'ibft', byzantine: boolean, folder = im
   return subject(scenarioOf(chain, byzantine, folder));
 }
 
-export function scenarioOf(
-  chain: Chain | 'ibft',
-  byzantine: boolean,
-  folder: string,
-): SubjectInput {
+function scenarioOf(chain: Chain | 'ibft', byzantine: boolean, folder: string): SubjectInput {
   return {
     protocol: join(folder, `${chain}-node.ts`),
     cluster_config: { nodes: 4 },

@@ -6,7 +6,7 @@ import { slow } from '../../helpers/slow.ts';
 import { classProject } from '../project.ts';
 
 const { search } = classProject();
-const SOURCE = readFileSync('test/bench/planted-chains/project/digest-node.mjs', 'utf8');
+const SOURCE = readFileSync('test/corpus/small/digest-chain.mjs', 'utf8');
 
 function attack(options: object, seed: number, runs: number): ReturnType<typeof search> {
   const scenario = {

@@ -5,7 +5,7 @@ import { expect } from 'vitest';
 import { searchOf } from '../../../sim/pipeline/index.ts';
 import { attack } from '../../../sim/search/attack/index.ts';
 import { explore, only } from '../../../sim/search/index.ts';
-import { applyEdit } from '../../bench/whole-class/edited.ts';
+import { applyEdit } from '../../corpus/edits.ts';
 import { temporaryFolder } from '../../cli/harness.ts';
 import { slow } from '../../helpers/slow.ts';
 import { writeFiles } from '../../viewer/teacher.ts';

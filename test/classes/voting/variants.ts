@@ -24,7 +24,7 @@ export function paxos(traits: readonly Trait[], options: object = {}, nodes = 3)
   return cluster('node.ts', nodes, { options: { traits, ...options } });
 }
 
-const GLUE = '../../bench/whole-class/glue';
+const GLUE = '../../corpus/whole-class/glue';
 
 export const safeVariants: Readonly<Record<string, SubjectInput>> = {
   'asynchronous storage': paxos(['proposes-while-writing'], { storage: 'async' }),

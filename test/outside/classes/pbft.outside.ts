@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { Journey } from '../install/journey.ts';
 import { blocks } from '../install/project.ts';
 
-const BENCH = 'test/bench/whole-class';
+const BENCH = 'test/corpus/whole-class';
 
 function fileOfPage(name: string): string {
   const block = blocks('docs/your-paxos-or-pbft.md', 'ts').find((one) =>

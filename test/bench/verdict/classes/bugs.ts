@@ -1,9 +1,8 @@
 /** The classes of the benchmark, each with one bug. */
-import { basename } from 'node:path';
 import type { SubjectInput } from 'schism/property';
-import { PAXOS_BUGS, RAFT_BUGS } from '../../whole-class/bugs.ts';
-import type { Edit } from '../../whole-class/edited.ts';
-import { recipeOf, type Library } from '../../whole-class/guide.ts';
+import { PAXOS_BUGS, RAFT_BUGS } from '../../../corpus/whole-class/bugs.ts';
+import type { Edit } from '../../../corpus/edits.ts';
+import { LIBRARIES } from '../../../corpus/libraries.ts';
 
 export interface Bug {
   /** `--only` takes it, as it does the name. */
@@ -68,11 +67,9 @@ export const BUGS: readonly Bug[] = [
 ];
 
 /** The guide's tests of such a protocol, for the folder of a trial. */
-function scenariosOf(library: Library, protocol?: string): SubjectInput[] {
-  return recipeOf(library).map((scenario) => ({
-    ...scenario,
-    protocol: protocol ?? `./glue/${basename(scenario.protocol)}`,
-  }));
+function scenariosOf(library: keyof typeof LIBRARIES, protocol?: string): SubjectInput[] {
+  const { module, tests } = LIBRARIES[library];
+  return tests.map((keys) => ({ ...keys, protocol: protocol ?? `./${module}` }));
 }
 
 function withOption(group: Bug['group'], name: string, scenarios: readonly SubjectInput[]): Bug {

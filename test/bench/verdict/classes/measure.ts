@@ -5,7 +5,7 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } fr
 import { join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { BUILT, treeCpuMs } from '../../process.ts';
-import { applyEdit } from '../../whole-class/edited.ts';
+import { applyEdit } from '../../../corpus/edits.ts';
 import type { Bug } from './bugs.ts';
 
 export interface ClassTrial {
@@ -55,7 +55,7 @@ export async function measureClass(
 
 /** Where each part of a trial's folder comes from. */
 const SOURCES = {
-  '.': '../../whole-class',
+  '.': '../../../corpus/whole-class',
   callbacks: '../project/callbacks',
   consensus: '../../../examples/consensus',
   'property.mjs': '../project/property.mjs',
