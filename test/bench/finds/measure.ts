@@ -47,16 +47,16 @@ export const isBuilt = (checkout: string): boolean => existsSync(join(checkout, 
 export async function measureAll<T extends Trial>(trials: readonly T[]): Promise<[T, Tally][]> {
   const results: [T, Tally][] = [];
   const queue = trials.entries();
-  async function work(): Promise<void> {
+  async function takeTrials(): Promise<void> {
     for (const [i, trial] of queue) {
       const tally = await measure(trial).catch(withError);
       results[i] = [trial, tally];
-      const { finds, runs, seconds, violated = '', error = violated } = tally;
-      const result = `${finds} of ${runs} runs fail, ${seconds.toFixed(1)} s ${error}`;
+      const { finds, runs, work, seconds, violated = '', error = violated } = tally;
+      const result = `${finds} of ${runs} runs fail, ${work} events, ${seconds.toFixed(1)} s ${error}`;
       console.error(`${i + 1}/${trials.length} ${trial.name}, ${trial.searcher}: ${result}`);
     }
   }
-  await Promise.all(Array.from({ length: availableParallelism() }, work));
+  await Promise.all(Array.from({ length: availableParallelism() }, takeTrials));
   return results;
 }
 
