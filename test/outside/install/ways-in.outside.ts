@@ -31,7 +31,7 @@ async function installed(manager: Manager, source: 'tarball' | 'git') {
   const project = new Project();
   const filled = (text: string) =>
     text
-      .replace('/path/to/schism-0.15.0.tgz', sources.tarball)
+      .replace('/path/to/schism-0.16.0.tgz', sources.tarball)
       .replace(/git\+https:[^\s']+/, sources.git);
   const [pnpmSettings = '', yarnSettings = ''] = blocks(page, 'yaml');
   if (manager === 'pnpm') project.write('pnpm-workspace.yaml', filled(pnpmSettings));
