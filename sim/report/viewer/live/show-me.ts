@@ -37,7 +37,10 @@ const mostRuns = (protocol: string): number => (protocol === 'pbft' ? BATCH / 4 
 const SHRINK_EVENTS = 200_000;
 const RUNS_A_SLICE = 32;
 /** A shrink cannot remove a detour that its run depends on, but another run may lack it. */
-const MOST_FINDS = 3;
+const LEAST_FINDS = 3;
+/** Half of the finds of some bugs keep a detour, so the search goes on while its story is long. */
+const MOST_FINDS = 12;
+const LONG_STORY_EVENTS = 20;
 
 /** The lamps that turn red when a wrong value takes effect. The others warn before that. */
 const HARM = /\/(?:state-machine-safety|agreement|log-prefix|executed-once)$|^pbft\/validity$/;
@@ -143,6 +146,7 @@ function* searchOf(
   let runs = 0;
   let shortest: Shortened | null = null;
   for (let finds = 0; finds < MOST_FINDS && runs < most; finds++) {
+    if (finds >= LEAST_FINDS && (shortest?.events ?? Infinity) < LONG_STORY_EVENTS) break;
     const found = yield* nextFind();
     const next = found && shortened(text, found, catalogue);
     if (next !== null && next.events < (shortest?.events ?? Infinity)) shortest = next;
