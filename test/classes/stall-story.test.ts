@@ -2,8 +2,16 @@
 import { describe, expect, test } from 'vitest';
 import { classProject } from './project.ts';
 
-const { run, search } = classProject();
+const { run } = classProject();
 const NAMED = { invariants: ['liveness/every-member-decides'] };
+
+/** The commands of a check of progress, as a search saves them. They take 20 s. */
+const COMMANDS = [200, 200, 200, 400, 1000, 2000, 2000, 2000, 4000, 4000, 4000].flatMap((ms, i) => [
+  `request n1 put key=progress value=${i + 1}`,
+  `run ${ms}ms`,
+]);
+
+const check = (source: string) => run(source, { ...NAMED, schedule: COMMANDS, duration: '20s' });
 
 /** A class that never decides. n1 leads. */
 function stalled({ submit = 'return false', observed = '', body = '' }) {
@@ -27,26 +35,26 @@ describe('the first command that reached a node', () => {
     ['return new Promise(() => {})', 'submit has not answered after'],
     ['return new Promise((end) => setTimeout(() => end(7), 50))', 'submit returned 7'],
   ])('if submit does `%s`', async (submit, told) => {
-    const { code, text } = await search(stalled({ submit }), NAMED);
+    const { code, text } = await check(stalled({ submit }));
     expect(code).toBe(1);
     expect(text).toContain(`put key=progress value=1 (${told}`);
   });
 });
 
 test('views that rise are told, and a steady view is not', async () => {
-  const rising = await search(stalled({ body: 'view++' }), NAMED);
+  const rising = await check(stalled({ body: 'view++' }));
   expect(rising.text).toMatch(/meanwhile n1 n2 n3 rise from view \d+ to view \d\d/);
-  const steady = await search(stalled({ body: 'host.send("n1", { type: "ping" })' }), NAMED);
+  const steady = await check(stalled({ body: 'host.send("n1", { type: "ping" })' }));
   expect(steady.text).toContain('This has repeated to the end');
   expect(steady.text).not.toContain('meanwhile');
 });
 
 test('different members are told with their remedy, and equal members are not', async () => {
   const observed = "electorates: [host.id === 'n3' ? ['n2', 'n3'] : host.nodes]";
-  const different = await search(stalled({ observed }), NAMED);
+  const different = await check(stalled({ observed }));
   expect(different.text).toContain('different members: n1 and n2 take n1 n2 n3; n3 takes n2 n3');
   expect(different.text).toContain('pre-votes');
-  const equal = await search(stalled({ observed: 'electorates: [host.nodes]' }), NAMED);
+  const equal = await check(stalled({ observed: 'electorates: [host.nodes]' }));
   expect(equal.code).toBe(1);
   expect(equal.text).not.toContain('pre-votes');
 });
@@ -55,7 +63,7 @@ test('the final state has the timers of each node, or says that it has none', as
   const body =
     "if (host.id !== 'n1') clearInterval(beat); else setTimeout(function wait() {}, 6e4)";
   const source = stalled({ body }).replace('setInterval', 'const beat = setInterval');
-  const { text } = await search(source, NAMED);
+  const { text } = await check(source);
   expect(text).toMatch(/pending timers of n1: .*\.js:3\); wait of 60000 ms \(\S+\.js:3\)/);
   expect(text).toContain('n2 n3 have no pending timer');
 });
@@ -71,12 +79,7 @@ test("a long story has each step of the schedule, and the stuck node's last chan
     return { receive() {}, submit: () => false, observe: () => ({ decisions: [], beats }) };
   };`;
   const rounds = Array.from({ length: 10 }, (_, i) => ['fire n1 beat', `deliver n2<-n1 ping${i}`]);
-  const waits = [200, 200, 200, 400, 1000, 2000, 2000, 2000, 4000, 4000, 4000];
-  const commands = waits.map((ms, i) => [
-    `request n1 put key=progress value=${i + 1}`,
-    `run ${ms}ms`,
-  ]);
-  const schedule = [...rounds.flat(), 'pause n2', 'resume n2', ...commands.flat()];
+  const schedule = [...rounds.flat(), 'pause n2', 'resume n2', ...COMMANDS];
   const { text } = await run(source, { ...NAMED, schedule, duration: '25s' });
   expect(text).toContain('the lines above are a selection');
   for (let i = 0; i < 10; i++) expect(text).toMatch(new RegExp(`ms  n1 → n2 ping${i} `));

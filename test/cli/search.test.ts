@@ -83,7 +83,7 @@ describe('what is found', () => {
     const found = await cli(['search', broken, '--out', out, '--coverage']);
     const [, before, after] = /Shrunk (\d+) → (\d+) events/.exec(found.out) ?? [];
     expect(Number(after)).toBeLessThan(Number(before));
-    expect(found.out).toMatch(/(?:quorums|phases) +\d+ runs? of \d+ events on average/);
+    expect(found.out).toMatch(/\n {2}[a-z-]+ +\d+ runs? of \d+ events on average, 1 violation\n/);
     const trace = join(folder, 'kept', 'broken-1.msgpack');
     expect(found.out).toContain(`Check fix schism replay ${trace} --lenient`);
     expect((await cli(['replay', trace])).out).toContain('✗ the bug happened again');
@@ -113,6 +113,7 @@ mutants: [commit-old-term]
     expect(out).toContain(
       'Needs max_entries: 1: the search varies the options that a scenario does not set',
     );
+    expect(out).toMatch(/Found in run[^]*max_entries: 1[^]*Report /);
     const kept = readFileSync(`${folder}/open/open-3.yaml`, 'utf8');
     expect(kept).toMatch(/^options:\n {2}max_entries: 1\n\w/m);
   });

@@ -5,7 +5,6 @@ import { expect, test } from 'vitest';
 import { lessonFile } from '../../sim/report/viewer/fork/lesson-file.ts';
 import { rememberSecretsInTest, wrapped } from '../../sim/support/io/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
-import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 const COLUMNS = 80;
@@ -22,16 +21,42 @@ async function screen(...args: string[]) {
   return { rows, story: rows.slice(first, rows.indexOf('', first)), text: rows.join('\n') };
 }
 
-slow('Figure 8 takes at most 35 rows, and at most 15 beside its story (seed 8)', async () => {
-  const search = ['search', 'scenarios/raft/hidden-error.yaml', '--jobs', '1'];
+/** The run that a search of hidden-error.yaml has found and shrunk. */
+const FOUND = `options: { max_entries: 1 }
+disk: { sync_ms: 0 }
+schedule:
+  - fire n3 election
+  - deliver n2<-n3 RequestVote
+  - deliver n3<-n2 RequestVoteReply
+  - fire n2 election
+  - deliver n1<-n2 RequestVote
+  - deliver n2<-n1 RequestVoteReply
+  - fire n1 election
+  - deliver n3<-n1 RequestVote
+  - fire n3 election
+  - deliver n1<-n3 RequestVote term=4 last=1/1
+  - deliver n3<-n1 RequestVoteReply
+  - deliver n1<-n3 AppendEntries term=4 prev=1/1 +1 commit=0
+  - deliver n3<-n1 AppendEntriesReply
+  - deliver n1<-n3 AppendEntries term=4 prev=0/0 +1 commit=0
+  - deliver n3<-n1 AppendEntriesReply
+  - deliver n2<-n3 RequestVote
+  - fire n2 election
+  - deliver n1<-n2 RequestVote
+  - deliver n2<-n1 RequestVoteReply
+`;
+
+// A search that has chosen the option says so, which takes one more row.
+test('Figure 8 takes at most 34 rows, and at most 14 beside its story', async () => {
+  const file = join(folder, 'hidden-error.yaml');
+  writeFileSync(file, readFileSync('scenarios/raft/hidden-error.yaml', 'utf8') + FOUND);
+  const search = ['search', file, '--jobs', '1'];
   const { rows, story, text } = await screen(...search, '--out', join(folder, 'found'));
-  expect(rows.length).toBeLessThanOrEqual(35);
-  expect(rows.length - story.length).toBeLessThanOrEqual(15);
+  expect(rows.length).toBeLessThanOrEqual(34);
+  expect(rows.length - story.length).toBeLessThanOrEqual(14);
   expect(story.join(' ').replaceAll(/ +/g, ' ')).toMatch(/▶ [^▶]*: n3 commits entry 1 of term 1/);
   expect(text.match(/without entry 1/g)).toHaveLength(1);
-  expect(text).toMatch(
-    /Found in run[^]*max_entries: 1[^]*Report .*\.html\n +Check fix .*\n.*`known`/,
-  );
+  expect(text).toMatch(/Found in run[^]*Report .*\.html\n +Check fix .*\n.*`known`/);
 });
 
 test('two writes with one command have their names', async () => {
