@@ -50,4 +50,4 @@ slow('a tail that waits for a quiet moment never hands over (seed 1)', () => {
   );
 });
 
-searchFinds(['chain-read-unconfirmed', 'chain-join-awaits-quiet']);
+searchFinds({ 'chain-read-unconfirmed': 250, 'chain-join-awaits-quiet': 3 });

@@ -3,17 +3,25 @@ import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { schedules, subject } from '../../sim/api/property.ts';
 import { RAFT_BUGS } from '../corpus/whole-class/bugs.ts';
+import { withSomeSeed } from '../helpers/finds.ts';
 import { slow } from '../helpers/slow.ts';
 
 const GLUE = './test/corpus/whole-class/glue/raft.ts';
 const invariants = ['liveness/every-member-decides'];
 const bugs = Object.keys(RAFT_BUGS).filter((bug) => bug !== 'overlapping-changes');
 
-function firstFailure(parameters: { seed: number; path?: string }, ignored?: string) {
+interface Place {
+  readonly seed: number;
+  readonly path?: string;
+  readonly numRuns?: number;
+}
+
+function firstFailure(parameters: Place, choice: { strategy?: string } = {}) {
   const runs = schedules(
     subject({ protocol: GLUE, cluster_config: { nodes: 3 }, invariants, options: { bugs } }),
+    choice,
   );
-  const property = fc.property(runs, (run) => run.holds() || run.violation?.invariant === ignored);
+  const property = fc.property(runs, (run) => run.holds());
   const details = fc.check(property, { endOnFailure: true, ...parameters });
   return {
     path: details.counterexamplePath ?? '',
@@ -21,13 +29,19 @@ function firstFailure(parameters: { seed: number; path?: string }, ignored?: str
   };
 }
 
-slow.each([
-  // This one needs the rough shrink before the attacks, whose budget counts the cost of a class.
-  [1, '0', 'raft/leader-has-votes'],
-  [7, '2', 'raft/leader-completeness'],
-])('with seed %i, the path %s repeats %s', (seed, expected, invariant) => {
-  // A run of reigns may violate this one at an earlier value, without an attack.
-  const { path, violation } = firstFailure({ seed }, 'raft/commit-on-majority');
-  expect([path, violation?.invariant]).toEqual([expected, invariant]);
-  expect(firstFailure({ seed, path }).violation?.message).toBe(violation?.message);
+/** A property that names its strategy makes no attacks. */
+function needsAttack(place: Place): boolean {
+  const { violation } = firstFailure({ ...place, numRuns: 1 }, { strategy: 'portfolio' });
+  return violation === undefined;
+}
+
+slow('the path of a later value repeats what an attack has found', () => {
+  const { place, message } = withSomeSeed({ meanSeeds: 15 }, (seed) => {
+    const { path, violation } = firstFailure({ seed });
+    // This one needs the rough shrink before the attacks, whose budget counts the cost of a class.
+    const isWanted = path !== '0' && violation?.invariant === 'raft/leader-has-votes';
+    if (!isWanted || !needsAttack({ seed, path })) return null;
+    return { place: { seed, path }, message: violation.message };
+  });
+  expect(firstFailure(place).violation?.message).toBe(message);
 });

@@ -8,6 +8,7 @@ import { ballotText, NO_BALLOT, readBallot } from '../../invariants/voting/ballo
 import { VotingMonitor } from '../../invariants/voting/monitor.ts';
 import type { FaultAction } from '../../sim/engine/index.ts';
 import { cli } from '../cli/harness.ts';
+import { runsToFind } from '../helpers/finds.ts';
 import { unfolded } from '../helpers/shown.ts';
 import { slow } from '../helpers/slow.ts';
 import { quoted, writeProject } from '../own-protocol/paxos.ts';
@@ -46,7 +47,7 @@ slow.each([
   ['decides-too-early', /decision without a quorum/],
 ] as const)('%s is caught', (bug, key) => {
   const storage = bug === 'replies-while-writing' ? 'async' : 'sync';
-  const { violation } = tryValues(paxos([bug], { storage }), 200);
+  const { violation } = tryValues(paxos([bug], { storage }), runsToFind(50));
   expect(violation?.invariant).toBe('consensus/voting');
   expect(violation?.key).toMatch(key);
 });

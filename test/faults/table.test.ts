@@ -12,6 +12,7 @@ import { outcomesOfFaults, performFault } from '../../sim/faults/index.ts';
 import { faultOf } from '../../sim/scenario/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 import { amount, isSoak } from '../helpers/amount.ts';
+import { runsToFind } from '../helpers/finds.ts';
 import { needsLinux, needsTools } from '../helpers/needs.ts';
 import { slow } from '../helpers/slow.ts';
 import { isEffect } from './table/cell.ts';
@@ -48,7 +49,7 @@ async function labOf(name: ColumnName): Promise<Lab> {
 const about = (row: string, wrong: readonly string[]): string[] =>
   wrong.map((text) => `${row}: ${text}`);
 
-/** The runs of a search with which every row shows its symptoms. */
+/** The runs of a search with which a row usually shows all its symptoms. */
 const ENOUGH_RUNS = 8;
 
 for (const name of names) {
@@ -91,9 +92,11 @@ for (const name of names) {
   tier(`${name}: a model shows and counts each fault, within its bounds`, async () => {
     const lab = await labOf(name);
     const wrong = faultNames.flatMap((kind) => {
-      // Programs are costly, and two runs show most rows. A longer search begins with those two.
-      if (isOfPrograms && !isSoak && wrongModel(lab, name, kind, 2).length === 0) return [];
-      return about(kind, wrongModel(lab, name, kind, amount(ENOUGH_RUNS, 40)));
+      // Programs are costly, and two runs show most rows. A longer search repeats a shorter one's
+      // runs, so it can add a missing symptom, but it cannot hide a wrong one.
+      const shorter = amount(isOfPrograms ? [2, ENOUGH_RUNS] : [ENOUGH_RUNS], [40]);
+      if (shorter.some((runs) => wrongModel(lab, name, kind, runs).length === 0)) return [];
+      return about(kind, wrongModel(lab, name, kind, runsToFind(ENOUGH_RUNS)));
     });
     expect(wrong).toEqual([]);
   });

@@ -2,16 +2,17 @@
 import { expect } from 'vitest';
 import { searchOf } from '../../sim/pipeline/index.ts';
 import type { MutantEntry } from '../../sim/scenario/index.ts';
-import { explore } from '../../sim/search/index.ts';
+import { finds } from './finds.ts';
 import { errors, subjectWith } from './mutant-trial.ts';
 import { slow } from './slow.ts';
 
-export function searchFinds(ids: readonly string[]): void {
-  for (const id of ids) {
+/** `means` has the measured runs for one find of each mutant. */
+export function searchFinds(means: Readonly<Record<string, number>>): void {
+  for (const [id, meanRuns] of Object.entries(means)) {
     slow(`the default search finds ${id} (seed 1)`, () => {
       const mutant = errors.find((one) => one.id === id) as MutantEntry;
-      const { found } = explore(searchOf(subjectWith(mutant), { seed: '1' }), { runs: 3000 });
-      expect(mutant.violates).toContain(found?.violation.invariant);
+      const found = finds(searchOf(subjectWith(mutant), { seed: '1' }), { meanRuns });
+      expect(mutant.violates).toContain(found.violation.invariant);
     });
   }
 }

@@ -6,7 +6,8 @@ import { subjectOf } from '../../sim/load/run/subject.ts';
 import { mutantScenario } from '../../sim/load/registry/mutant-scenarios.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { writeYaml } from '../../sim/scenario/write/yaml.ts';
-import { defaultPortfolio, explore } from '../../sim/search/index.ts';
+import { defaultPortfolio } from '../../sim/search/index.ts';
+import { finds } from '../helpers/finds.ts';
 import { runText } from '../helpers/scenario-run.ts';
 
 /** A few bugs of each kind. `schism mutants --protocol multi-paxos` runs all. */
@@ -31,8 +32,8 @@ test.each(errors)('%s makes a search find two values chosen in one slot (seed 1)
   const scenario = { ...mutantScenario(mutant, entry), invariants: [agreement.id] };
   const subject = subjectOf(writeYaml(scenario), `${id}.yaml`, catalogue);
   const search = searchOf(subject, { seed: '1', portfolio: defaultPortfolio });
-  const { found } = explore(search, { runs: 1024 });
-  expect(found?.violation.invariant).toBe(agreement.id);
+  // The mean is that of the rarest, paxos-stale-promise.
+  expect(finds(search, { meanRuns: 240 }).violation.invariant).toBe(agreement.id);
 });
 
 /** A proposer that accepts for itself knows its own value: two bugs need one that does not. */

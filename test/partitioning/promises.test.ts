@@ -5,7 +5,7 @@ import { subject } from '../../sim/load/run/subject.ts';
 import { searchOf } from '../../sim/pipeline/index.ts';
 import { promisesOf, USUAL_FACTS, type ProtocolEntry } from '../../sim/scenario/index.ts';
 import { explore } from '../../sim/search/index.ts';
-import { amount } from '../helpers/amount.ts';
+import { amount, isSoak } from '../helpers/amount.ts';
 import { runText } from '../helpers/scenario-run.ts';
 import { searchFinds } from '../helpers/search-finds.ts';
 import { slow } from '../helpers/slow.ts';
@@ -84,17 +84,23 @@ faults:
   expect(world.unjudged).not.toContain('partitioning/progress');
 });
 
-searchFinds([
-  'ring-empty-deletes-all',
-  'ring-first-answer',
-  'ring-quorum-exceeds-owners',
-  'range-dropped-before-stored',
-  'directory-requests-pile-up',
-  'scan-trusts-new-routes',
-  'transfer-omits-sessions',
-  'transfer-sent-once',
-  'group-sends-transfer-once',
-]);
+searchFinds({
+  'ring-empty-deletes-all': 15,
+  'ring-quorum-exceeds-owners': 30,
+  'range-dropped-before-stored': 3,
+  'directory-requests-pile-up': 3,
+  'transfer-sent-once': 25,
+  'group-sends-transfer-once': 40,
+});
+
+// A find of these takes seconds, so a schedule tests each of them.
+if (isSoak) {
+  searchFinds({
+    'ring-first-answer': 300,
+    'scan-trusts-new-routes': 2000,
+    'transfer-omits-sessions': 800,
+  });
+}
 
 for (const [protocol, options, progress] of [
   [RANGES, { search_requests: 'all' }, 'partitioning/progress'],

@@ -14,13 +14,10 @@ import { raft } from '../../protocols/raft/index.ts';
 import { paperRules } from '../../protocols/raft/rules.ts';
 import { erase, type World } from '../../sim/engine/index.ts';
 import { subject } from '../../sim/load/run/index.ts';
-import { searchOf } from '../../sim/pipeline/index.ts';
-import type { MutantEntry } from '../../sim/scenario/index.ts';
-import { explore } from '../../sim/search/index.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
 import { amount } from '../helpers/amount.ts';
-import { subjectWith } from '../helpers/mutant-trial.ts';
 import { everyFault, runText } from '../helpers/scenario-run.ts';
+import { searchFinds } from '../helpers/search-finds.ts';
 import { slow } from '../helpers/slow.ts';
 
 /** A group's ranges at n3, which is a member of both groups. */
@@ -63,17 +60,11 @@ random_faults: { ${everyFault} }`);
   },
 );
 
-for (const [id, seed] of [
-  ['new-leader-serves-moving-range', '1'],
-  ['stale-owner-serves-reads', '2'],
-  ['range-moves-without-sessions', '1'],
-] as const) {
-  slow(`the default search finds ${id} (seed ${seed})`, () => {
-    const mutant = replicatedRangesEntry.mutants.find((one) => one.id === id) as MutantEntry;
-    const { found } = explore(searchOf(subjectWith(mutant), { seed }), { runs: 3000 });
-    expect(mutant.violates).toContain(found?.violation.invariant);
-  });
-}
+searchFinds({
+  'new-leader-serves-moving-range': 10,
+  'stale-owner-serves-reads': 100,
+  'range-moves-without-sessions': 3,
+});
 
 test("Raft's invariants catch a wrong quorum inside a group (seed 1)", () => {
   const wrong = erase(raft({ ...paperRules, quorum: () => 1 }));

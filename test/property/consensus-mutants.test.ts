@@ -14,7 +14,11 @@ test.each([
   const mutant = entry?.mutants.find((one) => one.id === id);
   if (entry === undefined || mutant === undefined) throw new Error(`no mutant ${id}`);
   const wrong = subject(mutantScenario(mutant, entry));
-  const isSafe = fc.property(schedules(wrong), (run) => run.holds());
+  // A run may first violate an invariant that the mutant does not list.
+  const isSafe = fc.property(
+    schedules(wrong),
+    (run) => run.holds() || !mutant.violates.includes(run.violation?.invariant ?? ''),
+  );
   const found = fc.check(isSafe, { seed: 1, numRuns: 5000, endOnFailure: true });
   expect(mutant.violates).toContain(found.counterexample?.[0].violation?.invariant);
 });

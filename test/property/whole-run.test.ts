@@ -6,8 +6,11 @@ import { afterAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { plugin, reportingTo, runMatchers } from 'schism/property';
 import { scenarios, schedules, subject, type Schedule } from 'schism/property';
 import { paperRules, raft } from 'schism/protocols/raft';
-import { search, searchVerdict, summaryOf } from '../../sim/pipeline/index.ts';
+import { search, searchFor, searchVerdict, summaryOf } from '../../sim/pipeline/index.ts';
+import { strategyOf } from '../../sim/search/index.ts';
+import { takeover } from '../../sim/search/strategies/takeover.ts';
 import { temporaryFolder } from '../cli/harness.ts';
+import { runsToFind } from '../helpers/finds.ts';
 import { slow } from '../helpers/slow.ts';
 
 expect.extend(runMatchers);
@@ -181,7 +184,7 @@ slow('a kept failure has the invariant that was asked for, and reaches every pro
   expect(failed).toEqual([false, true, true]);
 });
 
-slow('a property repeats what a search finds with a strategy of its later runs', async () => {
+slow('a property repeats what a search finds with `takeover`', async () => {
   const leases = subject({
     protocol: 'raft',
     cluster_config: { nodes: 3 },
@@ -191,7 +194,9 @@ slow('a property repeats what a search finds with a strategy of its later runs',
     mutants: ['lease-not-reset-on-restart'],
   });
   const target = { subject: leases, seed: '1', file: leases.file };
-  const totals = await search(target, { runs: 1000 });
+  const { portfolio, runSeedOf } = searchFor(target);
+  const isWanted = (run: number) => strategyOf(portfolio, runSeedOf?.(run) ?? run) === takeover;
+  const totals = await search(target, { runs: runsToFind(300), isWanted });
   expect(totals.found?.strategy).toBe('takeover');
   const verdict = searchVerdict(target, { totals, saved: null });
   const { seed, path } = summaryOf(target, { totals, saved: null, verdict }).fastCheck;

@@ -57,4 +57,4 @@ test('an operation that is given up and retried is no progress', () => {
   expect(world.violation?.message).toMatch(/waits for the quorum of a read/);
 });
 
-searchFinds(['abd-known-version-unanswered']);
+searchFinds({ 'abd-known-version-unanswered': 5 });

@@ -51,4 +51,4 @@ duration: 12s`;
   expect(!world.unjudged.includes(PROGRESS)).toBe(isDue);
 });
 
-searchFinds(['view-proposed-once']);
+searchFinds({ 'view-proposed-once': 30 });

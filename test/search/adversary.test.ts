@@ -17,6 +17,7 @@ import { weightOfValue } from '../../sim/search/turns/weight.ts';
 import { Store, STORE_BYTES } from '../../sim/search/adversary/store.ts';
 import { attack, explore, only, SearchContext, SHARED_SEED } from '../../sim/search/index.ts';
 import { Origin } from '../../sim/search/light/index.ts';
+import { runsToFind } from '../helpers/finds.ts';
 import { notaries } from '../helpers/notary.ts';
 import { slow } from '../helpers/slow.ts';
 
@@ -35,7 +36,7 @@ slow.each(['small quorum', 'repeated signer', 'one valid vote'] as const)(
 );
 
 slow('`attack` signs digests too', () => {
-  const found = foundIn(notaries(4, 'repeated signer'), 1000, attack);
+  const found = foundIn(notaries(4, 'repeated signer'), runsToFind(200), attack);
   expect(found?.violation.invariant).toBe('notary/agreement');
 });
 

@@ -11,13 +11,13 @@ import { subjectOf } from '../../sim/load/run/subject.ts';
 import { shrink } from '../../sim/shrink/steps/index.ts';
 import {
   defaultPortfolio,
-  explore,
   SearchContext,
   only,
   RandomWalk,
   ScopedBounds,
 } from '../../sim/search/index.ts';
 import { randomWalk } from '../../sim/search/strategies/random-walk.ts';
+import { finds } from '../helpers/finds.ts';
 import { slow } from '../helpers/slow.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 
@@ -113,30 +113,23 @@ slow('the portfolio finds that programs trust a Byzantine one', async () => {
   });
   const opened = await openScenario(text, join(folder, 'trust.yaml'), catalogue);
   if (!opened.ok) throw new Error(opened.problems[0]?.message);
-  const { found } = explore(searchOf(opened.open, { seed: '1' }), { runs: 500 });
-  expect(found?.violation.invariant).toBe('always/honest');
-  const events = found?.steps.map(({ identity }) => identity).join('\n');
+  const found = finds(searchOf(opened.open, { seed: '1' }), { meanRuns: 80 });
+  expect(found.violation.invariant).toBe('always/honest');
+  const events = found.steps.map(({ identity }) => identity).join('\n');
   expect(events).toMatch(/^fault (?:lie|twin|amnesia)/m);
 });
 
 slow.each(['portfolio', 'random-walk'])('%s finds what one Byzantine node does to Raft', (name) => {
   const portfolio = name === 'portfolio' ? defaultPortfolio : only(randomWalk);
-  const found = explore(searchOf(subject(withByzantine), { seed: '7', portfolio }), {
-    runs: 1024,
-  }).found;
-  expect(found).not.toBe(null);
-  const again = explore(searchOf(subject(withByzantine), { seed: '7', portfolio }), {
-    runs: 1024,
-  }).found;
-  expect(again).toEqual(found);
+  const find = () =>
+    finds(searchOf(subject(withByzantine), { seed: '1', portfolio }), { meanRuns: 100 });
+  expect(find()).toEqual(find());
 });
 
 slow('the shrinker keeps only the necessary lies, and simplifies them', () => {
   const target = subject(withByzantine);
-  const { found } = explore(searchOf(target, { seed: '3', portfolio: only(randomWalk) }), {
-    runs: 1024,
-  });
-  if (found === null) throw new Error('nothing found');
+  const search = searchOf(target, { seed: '3', portfolio: only(randomWalk) });
+  const found = finds(search, { meanRuns: 100 });
   const shrunk = shrink(shrinkRequestOf(failureOf(target, found)));
   const lies = (shrunk?.steps ?? []).filter(({ fault }) => fault?.kind === 'lie');
   expect(shrunk?.isMinimal).toBe(true);

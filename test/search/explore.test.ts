@@ -19,15 +19,14 @@ import {
 import { demandProgress } from '../progress/demand.ts';
 import { followSteps } from '../../sim/trace/index.ts';
 import { amount } from '../helpers/amount.ts';
+import { finds } from '../helpers/finds.ts';
 import { raftSearch, type RaftSearch } from '../helpers/raft-search.ts';
 import { runText } from '../helpers/scenario-run.ts';
 import { slow } from '../helpers/slow.ts';
 
-function find(wanted: RaftSearch, runs: number): [Search, Found] {
+function find(wanted: RaftSearch, meanRuns: number): [Search, Found] {
   const search = raftSearch(wanted);
-  const { found } = explore(search, { runs });
-  if (found === null) throw new Error(`${wanted.mutant} is not found in ${runs} runs`);
-  return [search, found];
+  return [search, finds(search, { meanRuns })];
 }
 
 describe('a search', () => {
@@ -84,42 +83,39 @@ describe('a search', () => {
   });
 });
 
-/** The runs within which the portfolio must find each bug: about ten times the measured number. */
+/** The runs that the portfolio needs for one find of each bug. */
 const soon: readonly [string, number][] = [
-  ['dup-vote-count', 4000],
-  ['stale-vote-reply', 600],
-  ['vote-cleared-same-term', 8000],
-  ['vote-skip-log-check', 200],
-  ['vote-longest-log-wins', 4000],
-  ['quorum-third', 100],
-  ['truncate-on-stale-ae', 300],
-  ['no-prev-check', 100],
-  ['prev-index-only', 400],
-  ['commit-index-regress', 100],
-  ['match-regress', 200],
-  ['next-le-match', 600],
-  ['commit-mode-not-median', 300],
-  ['commit-beyond-last-new', 2000],
-  ['ack-before-fsync', 1000],
-  ['term-not-persisted', 4000],
+  ['dup-vote-count', 400],
+  ['stale-vote-reply', 150],
+  ['vote-cleared-same-term', 800],
+  ['vote-skip-log-check', 20],
+  ['vote-longest-log-wins', 400],
+  ['quorum-third', 10],
+  ['truncate-on-stale-ae', 30],
+  ['no-prev-check', 10],
+  ['prev-index-only', 40],
+  ['commit-index-regress', 10],
+  ['match-regress', 20],
+  ['next-le-match', 60],
+  ['commit-mode-not-median', 30],
+  ['commit-beyond-last-new', 200],
+  ['ack-before-fsync', 100],
+  ['term-not-persisted', 400],
 ];
 
 describe('the portfolio', () => {
-  test.each(soon)(
-    'catches %s within %i runs, and records a run that can be replayed',
-    (mutant, runs) => {
-      const [search, found] = find({ mutant, seed: 'soon' }, runs);
-      const world = worldOf(search, found);
-      const { performed, skipped, inexact } = followSteps(world, found.steps);
-      if (found.atEnd) world.finish();
-      expect([skipped, inexact]).toEqual([[], []]);
-      expect(performed).toHaveLength(found.steps.length);
-      expect(world.violation?.message).toBe(found.violation.message);
-    },
-  );
+  test.each(soon)('catches %s, and records a run that can be replayed', (mutant, meanRuns) => {
+    const [search, found] = find({ mutant, seed: 'soon' }, meanRuns);
+    const world = worldOf(search, found);
+    const { performed, skipped, inexact } = followSteps(world, found.steps);
+    if (found.atEnd) world.finish();
+    expect([skipped, inexact]).toEqual([[], []]);
+    expect(performed).toHaveLength(found.steps.length);
+    expect(world.violation?.message).toBe(found.violation.message);
+  });
 
   slow('finds Figure 8 with three nodes by Leader Completeness', () => {
-    const [, found] = find({ mutant: 'commit-old-term', seed: 'figure 8' }, 30_000);
+    const [, found] = find({ mutant: 'commit-old-term', seed: 'figure 8' }, 3000);
     expect(found.violation.invariant).toBe('raft/leader-completeness');
   });
 });
@@ -132,7 +128,7 @@ describe.each(recorded.map((strategy) => [strategy.name, strategy] as const))(
     test('records its runs from the initial state', () => {
       const mutant = strategy === swarm ? 'vote-skip-log-check' : 'append-without-conflict-check';
       const wanted = { mutant, portfolio: only(strategy) };
-      const [search, found] = find(wanted, 4 * BATCH);
+      const [search, found] = find(wanted, 400);
       const world = worldOf(search, found);
       followSteps(world, found.steps);
       expect(world.violation?.invariant).toBe(found.violation.invariant);
@@ -144,7 +140,7 @@ describe.each(recorded.map((strategy) => [strategy.name, strategy] as const))(
 
 describe('names in a recorded run', () => {
   test('are those of the events that happened', () => {
-    const [search, found] = find({ mutant: 'truncate-on-stale-ae', seed: 'names' }, 500);
+    const [search, found] = find({ mutant: 'truncate-on-stale-ae', seed: 'names' }, 30);
     const world = worldOf(search, found);
     const names: string[] = [];
     world.observer = {
@@ -158,7 +154,7 @@ describe('names in a recorded run', () => {
 
 describe('liveness', () => {
   slow('is checked after faults have ended, and a cluster that can get stuck is detected', () => {
-    const [, found] = find({ mutant: 'vote-componentwise', portfolio: only(stalls) }, 4000);
+    const [, found] = find({ mutant: 'vote-componentwise', portfolio: only(stalls) }, 100);
     expect(found.violation.message).toContain('no leader committed a new entry within 3000 ms');
   });
 
@@ -168,7 +164,7 @@ describe('liveness', () => {
       invariants: [],
       portfolio: only(stalls),
     };
-    const [, found] = find(wanted, 4000);
+    const [, found] = find(wanted, 100);
     expect(found.violation.invariant).toBe('liveness/core-makes-progress');
   });
 

@@ -15,6 +15,7 @@ import { takeover } from '../../sim/search/strategies/takeover.ts';
 import { stalls } from '../../sim/search/strategies/stalls.ts';
 import { runScenario } from '../../sim/trace/index.ts';
 import { classProject } from '../classes/project.ts';
+import { runsToFind } from '../helpers/finds.ts';
 import { errors } from '../helpers/mutant-trial.ts';
 import { slow } from '../helpers/slow.ts';
 
@@ -145,7 +146,7 @@ test.each([
 slow.each([[{}], [{ faults: ['crash'], duration: '2s' }]])('clocks go back with %j', (keys) => {
   const asked = { ...keys, extra_faults: ['clock'] };
   expect(searched(own(keys, stamping(false)), 60)).toEqual(PASSES);
-  expect(searched(own(asked, stamping(false)), 60).violated).toBe('nodes/stamps-rise');
+  expect(searched(own(asked, stamping(false)), runsToFind(15)).violated).toBe('nodes/stamps-rise');
   expect(searched(own(asked, stamping(true)), 60)).toEqual(PASSES);
 });
 
@@ -235,7 +236,8 @@ slow.each([
   [{ pre_vote: true, check_quorum: true }, null],
 ])('behind a lasting cut, Raft with %j violates %s', (options, violated) => {
   const raft = subject({ protocol: 'raft', ...THREE, options, extra_faults: ['lasting-cut'] });
-  expect(searched(raft, 60, only(extraFaults))).toEqual({ violated, idleKinds: [] });
+  const runs = violated === null ? 60 : runsToFind(10);
+  expect(searched(raft, runs, only(extraFaults))).toEqual({ violated, idleKinds: [] });
 });
 
 slow.each([
@@ -245,6 +247,6 @@ slow.each([
   const options = { max_entries: 1, snapshot_threshold: 1 };
   const keys = { protocol: 'raft', ...THREE, disk: { sync_ms: 0.5 }, options, mutants };
   const raft = subject({ ...keys, extra_faults: ['torn-write'] });
-  const { violated, idleKinds } = searched(raft, 400, only(extraFaults));
+  const { violated, idleKinds } = searched(raft, fails ? runsToFind(200) : 400, only(extraFaults));
   expect({ fails: violated !== null, idleKinds }).toEqual({ fails, idleKinds: [] });
 });

@@ -6,6 +6,8 @@ import { catalogue, mutants, mutantScenario } from '../../sim/load/registry/inde
 import { subject } from '../../sim/load/run/index.ts';
 import { chosenIds, type MutantEntry, type ProtocolEntry } from '../../sim/scenario/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
+import { amount } from '../helpers/amount.ts';
+import { runsToFind } from '../helpers/finds.ts';
 import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
@@ -63,16 +65,18 @@ slow('the scenario of a deep mutant checks the invariant that its script violate
   expect(unchecked.map(({ id }) => id)).toEqual([]);
 });
 
-slow.each([
-  ['directory-leader-skipped', '1'],
-  ['txn-reads-take-no-locks', '1'],
-  // About one run in a thousand finds it.
-  ['ring-gossips-to-dead-owner', '2'],
-])('a search finds %s in its scenario (seed %s)', async (id, seed) => {
+/** A bug, and the runs for one find. test/partitioning/dead-owner.test.ts scripts the rare one. */
+const searched: [string, number][] = [
+  ['directory-leader-skipped', 15],
+  ['txn-reads-take-no-locks', 15],
+  ...amount<[string, number][]>([], [['ring-gossips-to-dead-owner', 1000]]),
+];
+
+slow.each(searched)('a search finds %s in its scenario (seed 1)', async (id, meanRuns) => {
   const mutant = mutants().find((one) => one.id === id) as MutantEntry;
   const input = JSON.stringify(mutantScenario(mutant, entryOf(mutant)));
 
-  const flags = ['--seed', seed, '--runs', '300', '-j1', '--out', `${folder}/`];
+  const flags = ['--seed', '1', '--runs', `${runsToFind(meanRuns)}`, '-j1', '--out', `${folder}/`];
   const { code, out, err } = await cli(['search', '-', ...flags], { input });
   expect(code, out + err).toBe(0);
 });

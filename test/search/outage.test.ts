@@ -6,8 +6,11 @@ import { hasTotalOutages } from '../../sim/pipeline/find/deep-bugs.ts';
 import { searchFor, searchOf } from '../../sim/pipeline/index.ts';
 import { unusedKeys } from '../../sim/scenario/index.ts';
 import { explore, LONG_OUTAGE_US, only, SearchContext } from '../../sim/search/index.ts';
+import type { Search } from '../../sim/search/index.ts';
 import { outage } from '../../sim/search/strategies/outage.ts';
 import * as lock from '../examples/lock.ts';
+import { isSoak } from '../helpers/amount.ts';
+import { finds } from '../helpers/finds.ts';
 import { slow } from '../helpers/slow.ts';
 
 const raft = { protocol: 'raft', cluster_config: { nodes: 3 } };
@@ -73,16 +76,23 @@ slow.each([
   expect(longRuns).toBeGreaterThan(30);
 });
 
-slow.each([
-  [['txn-own-commit-undone'], 'history/linearizable'],
-  [[], undefined],
-])('a retry of commit-over-raft with %j outlives its session', (mutants, violated) => {
+function outagesOfCommit(mutants: string[]): Search {
   const workload = { clients: 2, operations: 'list-append' as const };
   const cluster = subject({ ...raft, protocol: 'commit-over-raft', mutants, workload });
-  const outages = searchFor({ subject: cluster, seed: '2', strategy: outage.name });
-  const { found } = explore(outages, { runs: 150 });
-  expect(found?.violation.invariant).toBe(violated);
+  return searchFor({ subject: cluster, seed: '1', strategy: outage.name });
+}
+
+slow('a retry of commit-over-raft may outlive its session', () => {
+  expect(explore(outagesOfCommit([]), { runs: 150 }).found).toBeNull();
 });
+
+// A find takes seconds, so the other tiers play the mutant's script.
+if (isSoak) {
+  slow('such a retry shows txn-own-commit-undone', () => {
+    const { violation } = finds(outagesOfCommit(['txn-own-commit-undone']), { meanRuns: 500 });
+    expect(['transactions/votes-last', 'history/linearizable']).toContain(violation.invariant);
+  });
+}
 
 slow('most power cuts outlast the messages in flight', () => {
   const { makeWorld, scope } = search({ duration: '20s' });

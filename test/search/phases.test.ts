@@ -5,14 +5,15 @@ import { searchedSubject } from '../../sim/cli/mutants/search.ts';
 import { historyOf } from '../../sim/history/index.ts';
 import { searchFor, searchOf } from '../../sim/pipeline/index.ts';
 import type { MutantEntry } from '../../sim/scenario/index.ts';
-import { explore, faultless, only, SearchContext, StepNotes } from '../../sim/search/index.ts';
+import { faultless, only, SearchContext, StepNotes } from '../../sim/search/index.ts';
 import { demandProgress } from '../progress/demand.ts';
-import { worldOf, type Found } from '../../sim/search/index.ts';
+import { worldOf } from '../../sim/search/index.ts';
 import { phases, phasesRunner } from '../../sim/search/phases/index.ts';
 import { stalls } from '../../sim/search/strategies/stalls.ts';
 import { followSteps, type Step } from '../../sim/trace/index.ts';
 import { amount } from '../helpers/amount.ts';
 import { cleanProtocol } from '../helpers/clean-protocols.ts';
+import { finds } from '../helpers/finds.ts';
 import { errors, subjectWith } from '../helpers/mutant-trial.ts';
 import { runText } from '../helpers/scenario-run.ts';
 import { slow } from '../helpers/slow.ts';
@@ -32,7 +33,7 @@ slow.each(deep.slice(0, amount(1, 2)))(
   'phases find %s, in steps that violate %s again',
   (id, invariant) => {
     const search = phasesOf(id);
-    const found = explore(search, { runs: 1000 }).found as Found;
+    const found = finds(search, { meanRuns: 100, violating: [invariant] });
     const world = worldOf(search, found);
     followSteps(world, found.steps);
     expect(world.violation?.invariant).toBe(invariant);
@@ -70,8 +71,7 @@ test.each([
   ['pbft-backup-timer-not-started', 'pbft/liveness'],
 ])('the check of `stalls` finds that %s violates %s', (id, invariant) => {
   const target = { subject: searchedSubject(mutantNamed(id)), seed: '1', strategy: stalls.name };
-  const { found } = explore(searchFor(target), { runs: 500 });
-  expect(found?.violation.invariant).toBe(invariant);
+  expect(finds(searchFor(target), { meanRuns: 200 }).violation.invariant).toBe(invariant);
 });
 
 slow('phases inject no fault that the scope forbids', () => {

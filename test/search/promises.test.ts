@@ -5,11 +5,12 @@ import type { AnyProtocol, Invariant, Monitor, WorldView } from '../../sim/engin
 import { searchOf } from '../../sim/pipeline/index.ts';
 import { subject } from '../../sim/load/run/index.ts';
 import { explore, only, worldOf } from '../../sim/search/index.ts';
-import type { Found, Search, SearchStrategy } from '../../sim/search/index.ts';
+import type { Search, SearchStrategy } from '../../sim/search/index.ts';
 import { StaleLeader } from '../../sim/search/strategies/stale-leader.ts';
 import { takeover } from '../../sim/search/strategies/takeover.ts';
 import { followSteps } from '../../sim/trace/index.ts';
 import { amount } from '../helpers/amount.ts';
+import { finds } from '../helpers/finds.ts';
 import { phasesWith } from '../helpers/phases-variant.ts';
 import { slow } from '../helpers/slow.ts';
 
@@ -21,11 +22,10 @@ function searchIn(protocol: string, strategy: SearchStrategy, more: object = {})
 }
 
 /** The violation that the steps of the first failing run lead to in a fresh world. */
-function replayed(search: Search, runs: number) {
-  const { found } = explore(search, { runs });
-  expect(found).not.toBeNull();
-  const world = worldOf(search, found as Found);
-  followSteps(world, (found as Found).steps);
+function replayed(search: Search, meanRuns: number) {
+  const found = finds(search, { meanRuns });
+  const world = worldOf(search, found);
+  followSteps(world, found.steps);
   return world.violation ?? world.finish();
 }
 
@@ -34,7 +34,7 @@ test.each([
   ['read-index-dup-context', 'read-index'],
 ])('takeover finds the stale read of %s', (mutant, reads) => {
   const search = searchIn('raft', takeover, { mutants: [mutant], options: { reads } });
-  expect(replayed(search, 200)?.invariant).toBe('history/linearizable');
+  expect(replayed(search, 50)?.invariant).toBe('history/linearizable');
 });
 
 test.each([
@@ -112,5 +112,5 @@ test.each([
     const { config, protocol } = search.makeWorld(seed, strategy);
     return new World({ ...config, protocol: { ...protocol, ...change(protocol) } }, strategy);
   };
-  expect(replayed({ ...search, makeWorld }, 200)?.message).toContain(message);
+  expect(replayed({ ...search, makeWorld }, 60)?.message).toContain(message);
 });

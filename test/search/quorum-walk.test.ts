@@ -4,6 +4,7 @@ import { agreement } from 'schism/engine';
 import { subject } from '../../sim/load/run/index.ts';
 import { searchFor } from '../../sim/pipeline/index.ts';
 import { explore } from '../../sim/search/index.ts';
+import { finds } from '../helpers/finds.ts';
 import { slow } from '../helpers/slow.ts';
 
 interface Paxos {
@@ -13,7 +14,6 @@ interface Paxos {
 
 const PAXOS = '../bench/peers/paxos.mjs';
 const { DECIDED, paxos } = (await import(PAXOS)) as Paxos;
-const SEEDS = ['1', '2', '3', '4', '5', '6', '7', '8'];
 
 function searchOf(bug: number, seed: string, more: object = {}) {
   const scenario = {
@@ -35,9 +35,12 @@ test('the walks of a fault model stay ordinary', () => {
   expect(searchOf(0, '1', { allowed_faults: ['pause'] }).scope.decidesUnasked).toBeUndefined();
 });
 
-slow.each([1, 2, 3])('100 runs find bug %i of the small Paxos with most seeds', (bug) => {
-  const finds = SEEDS.filter((seed) => explore(searchOf(bug, seed), { runs: 100 }).found !== null);
-  expect(finds.length).toBeGreaterThan(SEEDS.length / 2);
+slow.each([
+  [1, 15],
+  [2, 60],
+  [3, 35],
+])('the default search finds bug %i of the small Paxos (seed 1)', (bug, meanRuns) => {
+  expect(finds(searchOf(bug, '1'), { meanRuns }).violation.invariant).toContain('agreement');
 });
 
 slow('the correct Paxos passes', () => {

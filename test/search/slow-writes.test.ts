@@ -5,6 +5,7 @@ import { subject } from '../../sim/load/run/index.ts';
 import { searchFor, searchOf } from '../../sim/pipeline/index.ts';
 import { explore, only, type Scope } from '../../sim/search/index.ts';
 import { outage } from '../../sim/search/strategies/outage.ts';
+import { runsToFind } from '../helpers/finds.ts';
 import { slow } from '../helpers/slow.ts';
 
 const THREE = { protocol: './writer.ts', cluster_config: { nodes: 3 } };
@@ -75,7 +76,7 @@ function failingSeeds(first: 'header' | 'body', second: 'header' | 'body', runs:
 }
 
 slow('every search finds a crash between two writes, although most worlds sync at once', () => {
-  expect(failingSeeds('header', 'body', 100)).toEqual(SEEDS);
+  expect(failingSeeds('header', 'body', runsToFind(30))).toEqual(SEEDS);
   expect(failingSeeds('body', 'header', 100)).toEqual([]);
 });
 
@@ -110,7 +111,9 @@ function announces(awaitsWrite: boolean, scope: Partial<Scope> = {}) {
   const invariants = never<Announcer>(([n1, n2]) => n2?.hasHeard === true && !n1?.isStored);
   const times = { disk: { sync_ms: 1 }, network_assumptions: { latency_ms: 10 }, duration: '20s' };
   const tested = subject({ ...THREE, ...times, bounds: { crashes: 0 } }, { protocol, invariants });
-  return explore(searchOf(tested, { seed: '1', portfolio: only(outage), scope }), { runs: 20 });
+  return explore(searchOf(tested, { seed: '1', portfolio: only(outage), scope }), {
+    runs: runsToFind(4),
+  });
 }
 
 test('only a slow disk lets a message in time order overtake the write that it reports', () => {

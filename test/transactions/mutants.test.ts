@@ -4,7 +4,7 @@ import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { mutantScenario } from '../../sim/load/registry/index.ts';
 import { subject } from '../../sim/load/run/index.ts';
 import { searchOf } from '../../sim/pipeline/index.ts';
-import { explore } from '../../sim/search/index.ts';
+import { finds } from '../helpers/finds.ts';
 import { errors } from '../helpers/mutant-trial.ts';
 import { runText } from '../helpers/scenario-run.ts';
 import { slow } from '../helpers/slow.ts';
@@ -65,6 +65,8 @@ slow.each([
   const entry = catalogue.protocols.get(mutant?.protocol ?? '');
   if (mutant === undefined || entry === undefined) throw new Error(`there is no mutant ${id}`);
   const mutated = subject({ ...mutantScenario(mutant, entry), invariants: [invariant] });
-  const { found } = explore(searchOf(mutated, { seed: '1' }), { runs: 2048 });
-  expect(found?.violation.invariant).toBe(invariant);
+  // The mean is that of the rarest, percolator-intent-ignored.
+  expect(finds(searchOf(mutated, { seed: '1' }), { meanRuns: 300 }).violation.invariant).toBe(
+    invariant,
+  );
 });

@@ -5,6 +5,7 @@ import * as fc from 'fast-check';
 import { describe, expect } from 'vitest';
 import { schedules } from '../../../sim/frontends/property/index.ts';
 import { temporaryFolder } from '../../cli/harness.ts';
+import { runsToFind } from '../../helpers/finds.ts';
 import { unfolded } from '../../helpers/shown.ts';
 import { slow } from '../../helpers/slow.ts';
 import { classProject } from '../project.ts';
@@ -73,6 +74,7 @@ slow("the guide's test tells a wrong fix of a Tendermint from the right one", ()
   writeCopy('tendermint', [MUTANTS.tendermint['takes a lock of round 0 for none']], copy);
   const anyRun = schedules(clusterOf('tendermint', false, copy));
   const property = fc.property(anyRun, (one) => one.holds());
-  const { counterexample } = fc.check(property, { seed: 1, numRuns: 200, endOnFailure: true });
+  const numRuns = runsToFind(30);
+  const { counterexample } = fc.check(property, { seed: 1, numRuns, endOnFailure: true });
   expect(counterexample?.[0].violation?.invariant).toBe('consensus/locks');
 });

@@ -16,7 +16,7 @@ export interface Column extends FaultedNodes, Usual {
 export const WITNESS_FOLDER = join(import.meta.dirname, 'witnesses');
 export const SYNC_MS = 20;
 
-const LATENCY_MS = 10;
+export const LATENCY_MS = 10;
 const network = (fifo = false) => ({
   network_assumptions: { latency_ms: LATENCY_MS, spread: 0, fifo },
 });

@@ -1,10 +1,11 @@
 /** Holds the rows for fault models against one column. */
 import { outcomesOfFaults, type FaultName } from '../../../sim/faults/index.ts';
 import { isEffect, type Effect } from './cell.ts';
-import type { ColumnName } from './columns.ts';
+import { LATENCY_MS, type ColumnName } from './columns.ts';
 import { told, wrongSymptoms } from './judge.ts';
 import { modelRows } from './model-rows.ts';
 import type { Lab, Result, Run } from './play.ts';
+import { TICK_MS } from './witnesses/witness.ts';
 
 const RUN_MS = 2500;
 
@@ -41,10 +42,16 @@ export function wrongModel(lab: Lab, column: ColumnName, name: FaultName, runs: 
     if (beyond !== undefined) wrong.push(`run ${i} leaves its bounds: ${told(beyond)}`);
     const shown = run.noticed.filter(({ symptom }) => name !== 'torn-write' || symptom === 'torn');
     const [count, first] = [countIn(run), shown[0]];
-    if (count === 0 && first !== undefined) wrong.push(`run ${i} counts nothing: ${told(first)}`);
+    // `corrupt` also kills a node that has stored nothing yet, and then it has no damage to count.
+    const hit = name === 'corrupt' ? shown.find(({ symptom }) => symptom === 'damaged') : first;
+    if (count === 0 && hit !== undefined) wrong.push(`run ${i} counts nothing: ${told(hit)}`);
     const { now, lastFaultAt, nodes } = run.world;
     const isDown = nodes.some(({ status }) => status === 'down');
-    const mayBeUnseen = isDown || now - lastFaultAt < 1000 * underWayMs || isWithinHandshake;
+    // The witness awaits no answer of HTTP, and sends its next beat on a new connection.
+    const isDuringCalls = (lastFaultAt / 1000) % TICK_MS <= 2 * LATENCY_MS + 1;
+    const losesAnswers = column === 'http' && name === 'blackhole' && isDuringCalls;
+    const isUnderWay = now - lastFaultAt < 1000 * underWayMs;
+    const mayBeUnseen = isDown || isUnderWay || isWithinHandshake || losesAnswers;
     if (count > 0 && first === undefined && !mayBeUnseen)
       wrong.push(`run ${i} counts ${count} without an effect`);
   }

@@ -174,7 +174,9 @@ function* ofRecords(own: readonly Line[]): Generator<Found> {
 /** A write that its process did not live to see the end of is no slow one. */
 function* ofWrites(own: readonly Line[], usual: Usual): Generator<Found> {
   const endMs = own.at(-1)?.atMs ?? 0;
-  let beganMs: number | null = null;
+  // A search hears nothing of a world's first instant, in which a witness begins to open its log.
+  const isOpening = own.find(({ what }) => what.startsWith('open'))?.what === 'opened';
+  let beganMs = isOpening ? 0 : null;
   for (const { atMs, what, words } of [...own, { atMs: endMs, what: 'synced', words: [] }]) {
     if (what === 'refused') yield { symptom: words[0] as Symptom, atMs };
     const isDone = what === 'synced' || what === 'opened';
