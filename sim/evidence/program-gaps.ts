@@ -25,7 +25,7 @@ const LEAST_RUNS = 3;
 
 type Unserved = readonly { readonly request: string; readonly status: number }[];
 
-/** The kinds of requests that got a 5xx without any fault, and that never succeeded. */
+/** The kinds of requests that got a 5xx while no fault was in force, and that never succeeded. */
 function broken(tally: Readonly<Tally>, access: 'read' | 'write'): Unserved {
   const succeeded = new Set(namesIn(tally, `${access}-request-succeeded`));
   const least = Math.min(LEAST_RUNS, tally.runs ?? 0);

@@ -18,7 +18,8 @@ test.each([
     'if (new Date().getSeconds() < 1) throw 1; setInterval(() => {}, 99);',
   ],
 ])('a program that fails %s is not in a crash loop', async (_when, one) => {
-  expect((await runPrograms({ one }, supervised)).violation).toBe(null);
+  const faults = [{ at: '2s', pause: 'one', for: '1ms' }];
+  expect((await runPrograms({ one }, { ...supervised, faults })).violation).toBe(null);
 });
 
 test.each([

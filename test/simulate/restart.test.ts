@@ -1,4 +1,4 @@
-/** `restart` with `only: 'start'` excuses a failed start and no later crash. A pass counts both. */
+/** Which exits the two forms of `restart` excuse. A pass counts them. */
 import { expect } from 'vitest';
 import type { Covered } from '../../sim/index.ts';
 import { cli } from '../cli/harness.ts';
@@ -68,6 +68,33 @@ slow('a plain restart, or a longer start, excuses that crash and counts it once'
     const { covered } = JSON.parse(out) as { covered: Covered };
     expect(covered.excused?.exits).toEqual({ 'app: exited with code 1': 1 });
   }
+});
+
+function runWithoutFaults(programs: object) {
+  const scenario = file(JSON.stringify({ programs, faults: [], duration: '9s' }), 'yaml');
+  return cli([scenario, '--seed', '1', '--no-trace']);
+}
+
+slow.each([
+  [1, "console.error('fatal: no customer'); process.exit(1);"],
+  [1, "throw new Error('no customer');"],
+  [0, 'process.exit(0);'],
+])('without a fault, a plain restart gives exit code %i for: %s', async (expected, ending) => {
+  const job = { run: file(`setTimeout(() => { ${ending} }, 4000);`), restart: '1s' };
+  expect((await runWithoutFaults({ job })).code).toBe(expected);
+});
+
+slow('without a fault, a worker may give up on a server that has not listened yet', async () => {
+  const worker = `import { connect } from 'node:net';
+    let tries = 0;
+    const retry = () => (++tries < 3 ? setTimeout(open, 1500) : process.exit(1));
+    const open = () => connect(7000, 'store').on('error', () => {}).on('close', retry).resume();
+    open();`;
+  const store = `await new Promise((resolve) => setTimeout(resolve, 3500)); ${STORE}`;
+  const app = { run: file(worker), restart: '1s' };
+  const { code, out } = await runWithoutFaults({ store: { run: file(store) }, app });
+  expect(out).toMatch(/restart\s+excused\s+1\s+exit/);
+  expect(code).toBe(0);
 });
 
 slow('a worker that keeps crashing is reported by its last exit', async () => {

@@ -123,7 +123,8 @@ slow('a rule does not come true because its program is down', async () => {
     setTimeout(() => process.exit(1), 6000);`,
   );
   const rules = { ready: ({ one }: Programs) => one?.every(({ ready }) => ready) ?? false };
-  const test = { ...options(), programs: { one: { run, restart: '1s' } }, duration: '10s' };
+  const [programs, skip] = [{ one: { run, restart: '1s' } }, ['programs/no-uncaught-error']];
+  const test = { ...options(), programs, skip, duration: '10s' };
   await expect(simulate({ ...test, faults: ['kill'], sometimes: rules })).rejects.toThrow(
     'sometimes/ready was true in no run',
   );

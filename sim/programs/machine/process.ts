@@ -112,6 +112,7 @@ export interface Process extends Forkable {
   readonly isUserCode: boolean;
   /** The harsh behaviours of its machine in this run. */
   readonly harsh: HostPlan;
+  readonly lastInput: Input;
   readonly lastTick: Outputs;
   /** The tick in which a fork of this process most recently exited. */
   readonly finalTick: Outputs | undefined;

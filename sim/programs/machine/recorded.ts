@@ -37,6 +37,9 @@ export abstract class RecordedProcess<Own extends Origin, Data extends Tick> {
   get refused(): string | null {
     return this.lastTick.refused;
   }
+  get lastInput(): Input {
+    return this.last.data.input;
+  }
   get lastTick(): Outputs {
     return this.last.data.outputs;
   }

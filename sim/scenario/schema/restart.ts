@@ -5,7 +5,9 @@ import { duration } from '../../support/values/index.ts';
 const supervisor = z.strictObject({
   after: duration.describe('The delay after which it is restarted.'),
   only: z
-    .literal('start', { error: "expected 'start'; to excuse every exit, write restart: '1s'" })
+    .literal('start', {
+      error: "expected 'start'; to excuse an exit after a fault too, write restart: '1s'",
+    })
     .describe('Only a failed start is excused. An error after that fails the test.'),
   min_uptime: duration
     .optional()

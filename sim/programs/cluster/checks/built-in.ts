@@ -6,7 +6,7 @@ import { serverOf } from '../phases/processes.ts';
 import type { ProgramState } from '../protocol.ts';
 import { crashText } from './survival.ts';
 import { loggedAtExit, swallowedBy } from './exit-kind.ts';
-import { SupervisedExits } from './supervised.ts';
+import { SupervisedExits, type Unexcused } from './supervised.ts';
 
 const stateOf = (node: NodeView | undefined) => (node?.state ?? null) as ProgramState | null;
 
@@ -52,6 +52,12 @@ function failedExit(
   return { message, facts, ...identity, endsRun: true };
 }
 
+const UNEXCUSED: Readonly<Record<Unexcused, string>> = {
+  defect: 'this error shows a defect, which its `restart` does not excuse',
+  'in service': 'it had started, and its `restart` excuses only a failed start',
+  'no fault': 'it had started, and there was no fault, so its `restart` does not excuse this',
+};
+
 class Exits implements Monitor {
   judged = false;
   private supervised = new SupervisedExits();
@@ -66,10 +72,7 @@ class Exits implements Monitor {
     const why = this.supervised.unexcusedAt(index);
     if (why === null) return null;
     const exit = failedExit(state, node.id, world.eventIndex);
-    const text =
-      why === 'defect'
-        ? 'this error shows a defect, which its `restart` does not excuse'
-        : 'it had started, and its `restart` excuses only a failed start';
+    const text = UNEXCUSED[why];
     // The exit of a handler shows no error by itself.
     const handled = state.ended?.error === undefined ? swallowedBy(state) : undefined;
     const texts = handled === undefined ? [text] : [handled, text];
@@ -91,7 +94,7 @@ class Exits implements Monitor {
 /** An uncaught error ends a simulated process, as it ends a real one. */
 export const noUncaughtError: Invariant = {
   id: 'programs/no-uncaught-error',
-  title: 'no program exits with an error; a supervisor excuses any but a defect',
+  title: 'no program exits with an error, unless its supervisor excuses that',
   source: 'Node.js: an uncaught error or rejection ends the process',
   canContinue: true,
   create: () => new Exits(),

@@ -107,9 +107,11 @@ export function exceptionOfStack(stack: string): PrintedException {
 const AFTER_MESSAGE = /^(?:\s|[}\]]|caused by: |$)/i;
 const NAME_AND_MESSAGE = /\b\w*Error(?: \[\w+\])*: .*/;
 
-/** The first line of the JavaScript error with whose stack these prints end, also inside JSON. */
+/** The first line of the last JavaScript error whose stack is in these prints, also inside JSON. */
 export function errorPrintedLast(prints: readonly string[]): string | undefined {
-  const lines = prints.flatMap((text) => text.split(/\n|\\n/));
+  const all = prints.flatMap((text) => text.split(/\n|\\n/));
+  // Lines such as "shutting down" may follow the error.
+  const lines = all.slice(0, all.findLastIndex((line) => FRAME.test(line)) + 1);
   const last = lines.findLastIndex((line) => !AFTER_MESSAGE.test(line));
   const toFrame = lines.slice(last + 1).findIndex((line) => FRAME.test(line));
   if (last < 0 || toFrame < 0) return undefined;

@@ -19,7 +19,7 @@ export function swallowedBy({ life, reporter }: ProgramState): string | undefine
   return life.lastTick.swallowed ?? reporter?.swallowed;
 }
 
-/** The error that a Node.js program has printed last of all, in the tick in which it has exited. */
+/** The error that a Node.js program has printed last, in the tick in which it has exited. */
 export function loggedAtExit({ ended, life }: ProgramState): string | undefined {
   if (ended === null || ended.error !== undefined) return undefined;
   return errorPrintedLast(life.lastTick.said.filter((text) => !hasReport(text)));
@@ -31,7 +31,7 @@ export function exitKindOf(end: End, state: ProgramState, isAfterFault: boolean)
   const { code, error, summary } = tick.crash ?? end;
   // A handler of uncaught errors may exit, but that makes no defect deliberate.
   const [thrown, handled] = [error, swallowedBy(state)].map((one) => one?.split('\n', 1)[0]);
-  // Only its last words count: it may log a handled error, and then exit for another reason.
+  // Only the last error counts: it may log a handled one, and then exit because of another.
   const key = error === undefined ? undefined : crashIdentity('', end, tick).key;
   if (showsDefect(summary ?? thrown, handled, key, loggedAtExit(state))) return 'defect';
   if (error === undefined) return 'deliberate';

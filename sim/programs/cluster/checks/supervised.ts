@@ -2,23 +2,35 @@
 import { runFact, type NodeView, type RunFact, type World } from '../../../engine/index.ts';
 import { maskSecrets } from '../../../support/io/index.ts';
 import { isApplication, placeOf, stepAfter } from '../phases/processes.ts';
-import { showsReadiness } from '../phases/state.ts';
+import { MIN_UPTIME_US, showsReadiness } from '../phases/state.ts';
 import { programOn, type ProgramState } from '../protocol.ts';
+import { hasHadFault } from '../servers/running.ts';
 import { crashIdentity } from './crash-key.ts';
 import { exitKindOf } from './exit-kind.ts';
 
 /** Why a supervisor does not excuse an exit. */
-type Unexcused = 'defect' | 'in service';
+export type Unexcused = 'defect' | 'in service' | 'no fault';
 
 /** What is known of the latest process of a supervised node. */
 interface Watched {
   readonly id: object;
   /** It has passed its `ready`. */
   readonly isReady: boolean;
+  readonly hasListened: boolean;
   /** When it will have had its `min_uptime`; Infinity while a fault may hold up its start. */
   readonly upAt: number;
-  readonly exit: 'none' | 'excused' | Unexcused;
+  /** For each node that it has dialled: whether that has accepted a connection yet. */
+  readonly reached: ReadonlyMap<number, boolean>;
+  readonly exit: 'none' | 'excused' | 'left to no-exit' | Unexcused;
 }
+
+const NEW_PROCESS: Omit<Watched, 'id'> = {
+  isReady: false,
+  hasListened: false,
+  upAt: Infinity,
+  reached: new Map(),
+  exit: 'none',
+};
 
 /**
  * No supervisor excuses a defect. Under `only: 'start'`, any other exit is excused until the
@@ -31,6 +43,9 @@ interface Watched {
  *
  * For example, a worker begins at 0 s, a partition lasts from 0.5 to 4 s, and a reply arrives at
  * 5 s. Its exit is excused until 6 s.
+ *
+ * A plain `restart` excuses an exit after a fault, or during the start. Without a fault, a process
+ * is also starting while another program is not ready, or has only refused its connections.
  */
 export class SupervisedExits {
   /** One for each excused exit. Forks share all fields, so they are replaced and never changed. */
@@ -47,44 +62,76 @@ export class SupervisedExits {
     if (state === null || state.phase === 'waiting') return;
     if (!isApplication(state.life)) return;
     const isNew = this.processes.get(node)?.id !== state.life.id;
-    if (isNew) this.set(node, { id: state.life.id, isReady: false, upAt: Infinity, exit: 'none' });
+    if (isNew) this.set(node, { ...NEW_PROCESS, id: state.life.id });
+    this.noteListening(node, state);
+    this.noteReply(world, node, state);
     const process = this.processes.get(node) as Watched;
     if (process.exit !== 'none') return;
     if (state.ended !== null && state.ended.code !== 0) {
-      const usual = this.hasStarted(world, state, process) ? 'in service' : 'excused';
       const kind = exitKindOf(state.ended, state, world.lastFault !== null);
-      const exit = kind === 'defect' ? kind : usual;
+      let exit = kind === 'defect' ? kind : this.judgeExit(world, state, process);
+      // That check reports such an error also after a fault, and one id should name one bug.
+      if (exit === 'no fault' && kind === 'unhandled' && process.hasListened && hasNoExit(world))
+        exit = 'left to no-exit';
       this.set(node, { ...process, exit });
       const { key } = crashIdentity(state.program, state.ended, state.life.lastTick);
       if (exit === 'excused')
         this.facts = [...this.facts, runFact('exit-excused', maskSecrets(key))];
       return;
     }
-    const minUptimeUs = placeOf(state.life).spec.role?.minUptimeUs;
-    if (minUptimeUs === undefined || process.isReady) return;
+    if (process.isReady) return;
+    const ownUptimeUs = placeOf(state.life).spec.role?.minUptimeUs;
     if (showsReadiness(state.life.lastTick)) {
       this.servers = [...this.servers, state.program];
       this.set(node, { ...process, isReady: true });
-    } else if (process.upAt === Infinity && (isNew || world.sender >= 0) && isHealthy(world)) {
-      this.set(node, { ...process, upAt: world.now + minUptimeUs });
+    } else if (process.upAt === Infinity && (isNew || world.sender >= 0)) {
+      if (ownUptimeUs !== undefined && !isHealthy(world)) return;
+      this.set(node, { ...process, upAt: world.now + (ownUptimeUs ?? MIN_UPTIME_US) });
     }
   }
 
   /** Null unless the node's process has ended in a way that its supervisor does not excuse. */
   unexcusedAt(node: number): Unexcused | null {
-    const exit = this.processes.get(node)?.exit;
-    return exit === 'defect' || exit === 'in service' ? exit : null;
+    const exit = this.processes.get(node)?.exit ?? 'none';
+    return exit === 'none' || exit === 'excused' || exit === 'left to no-exit' ? null : exit;
   }
 
   fork(): SupervisedExits {
     return Object.assign(new SupervisedExits(), this);
   }
 
-  private hasStarted(world: World, { life, program }: ProgramState, process: Watched): boolean {
-    if (stepAfter(life, { code: 0 }) !== null) return false;
-    if (process.isReady) return true;
-    const mayBeWorker = placeOf(life).spec.role?.ready === 'listens' && !world.isStarting;
-    return mayBeWorker && !this.servers.includes(program) && world.now >= process.upAt;
+  private judgeExit(
+    world: World,
+    { life, program }: ProgramState,
+    process: Watched,
+  ): Watched['exit'] {
+    if (stepAfter(life, { code: 0 }) !== null) return 'excused';
+    const { ready, minUptimeUs } = placeOf(life).spec.role ?? {};
+    const hasLasted = !world.isStarting && world.now >= process.upAt;
+    if (minUptimeUs !== undefined) {
+      const isWorker = ready === 'listens' && !this.servers.includes(program);
+      return process.isReady || (isWorker && hasLasted) ? 'in service' : 'excused';
+    }
+    const isWaiting = world.isStarting || [...process.reached.values()].includes(false);
+    if (isWaiting || hasHadFault(world)) return 'excused';
+    return process.isReady || hasLasted ? 'no fault' : 'excused';
+  }
+
+  private noteListening(node: number, { life }: ProgramState): void {
+    const process = this.processes.get(node) as Watched;
+    if (life.lastTick.hasServer && !process.hasListened)
+      this.set(node, { ...process, hasListened: true });
+  }
+
+  /** A proxy accepts a connection for a closed port, so a reply alone shows nothing. */
+  private noteReply({ sender, nodes }: World, node: number, { life }: ProgramState): void {
+    const process = this.processes.get(node) as Watched;
+    const input = life.lastInput;
+    if (sender < 0 || input.kind !== 'part' || input.part.up) return;
+    if (process.reached.get(sender) === true) return;
+    const listens = (programOn(nodes[sender])?.life.servers().size ?? 0) > 0;
+    const reached = new Map(process.reached).set(sender, listens && input.part.reset !== true);
+    this.set(node, { ...process, reached });
   }
 
   /** Resets the uptime of each process that had not yet started at the first new fault. */
@@ -103,6 +150,9 @@ export class SupervisedExits {
     this.processes = new Map(this.processes).set(node, process);
   }
 }
+
+const hasNoExit = ({ config }: World): boolean =>
+  config.invariants.some(({ id }) => id === 'service/no-exit');
 
 /** Whether the network has no fault, and every node runs or has finished its work. */
 function isHealthy({ network, nodes }: World): boolean {

@@ -41,7 +41,7 @@ export interface PhaseState extends LocalState, ServerLog {
   readonly setupMs?: number;
 }
 
-const MIN_UPTIME_US = 1_000_000;
+export const MIN_UPTIME_US = 1_000_000;
 
 export function roleOf(config: ProgramConfig): Role {
   const { run, ready, after = [] } = config;

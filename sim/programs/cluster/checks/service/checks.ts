@@ -52,7 +52,8 @@ class NoExit extends ServiceMonitor {
     if (!(hasListened || (isFirst && code !== 0))) return null;
     const kind = exitKindOf(state.ended, state, world.lastFault !== null);
     if (!this.covers(state, kind, hasListened)) return null;
-    const hasGivenUp = world.faultsPending > 0 && world.now - world.lastFaultAt >= GIVING_UP_US;
+    const isInOutage = world.lastFault !== null && world.faultsPending > 0;
+    const hasGivenUp = isInOutage && world.now - world.lastFaultAt >= GIVING_UP_US;
     const isExcusable = kind === 'deliberate' || (kind === 'unhandled' && hasGivenUp);
     if (isExcusable && state.restartMs !== null) return null;
     const { id } = node;

@@ -5,7 +5,7 @@ import { isCalm } from '../hangs.ts';
 import { lateUs, recoveryUs, SLOW_US } from '../progress.ts';
 import { seconds, ServiceMonitor, stateOf, type Seen } from './monitor.ts';
 import { isConnected, isFailure, kindOf, mayBeIntended, type Route } from './routes.ts';
-import { NONE_SERVED, servedFacts, withRequest } from './served.ts';
+import { NONE_SERVED, servedFacts, withRequest, type Period } from './served.ts';
 
 /** A rare request may fail once or twice at random. */
 const LEAST_FAILURES = 3;
@@ -40,12 +40,12 @@ export class Recovery extends ServiceMonitor {
   }
 
   protected afterTick(
-    { now, lastFault }: World,
+    world: World,
     node: NodeView,
     requests: readonly Seen[],
     left: readonly Seen[],
   ): null {
-    const { index } = node;
+    const [{ now }, { index }] = [world, node];
     const listens = stateOf(node)?.life.lastTick.hasServer === true;
     const since = this.closedSince.get(index);
     if (listens ? since !== null : since === null) {
@@ -54,7 +54,7 @@ export class Recovery extends ServiceMonitor {
     for (const request of [...requests.filter(({ outcome }) => outcome !== 'open'), ...left]) {
       this.askedAt = Math.max(this.askedAt, request.at);
       for (const isKind of [false, true]) this.note(index, request, isKind);
-      this.served = withRequest(this.served, request, lastFault === null);
+      this.served = withRequest(this.served, request, periodOf(world));
     }
     return null;
   }
@@ -193,4 +193,9 @@ function failureText({ failures, status }: Route): string {
   const { text, outcome } = failures.at(-1) as Seen;
   const result = typeof outcome === 'number' ? outcome : 'no answer';
   return `${text} still gets ${result} (before: ${status})`;
+}
+
+function periodOf(world: World): Period {
+  if (world.lastFault === null) return 'before faults';
+  return isCalm(world) ? 'after faults' : 'during faults';
 }

@@ -6,7 +6,7 @@ import { withoutIds, writes } from './routes.ts';
 
 interface Kinds {
   readonly succeeded: readonly string[];
-  /** For each kind: its highest status before any fault. */
+  /** For each kind: its highest status outside the faults. */
   readonly failed: ReadonlyMap<string, number>;
 }
 
@@ -18,12 +18,13 @@ export const NONE_SERVED: Served = { read: NO_KINDS, write: NO_KINDS };
 
 /** Ids without a digit make ever new kinds. */
 const MOST_KINDS = 50;
-/** With this status, a standby or a service that is not ready gives a probe its right answer. */
-const UNAVAILABLE = 503;
 
-export function withRequest(served: Served, request: Seen, isBeforeFaults: boolean): Served {
+/** Whether a request was answered before the first fault, after the last has ended, or between. */
+export type Period = 'before faults' | 'during faults' | 'after faults';
+
+export function withRequest(served: Served, request: Seen, period: Period): Served {
   const [access, status] = [writes(request) ? 'write' : 'read', request.outcome] as const;
-  if (typeof status !== 'number' || (access === 'read' && status === UNAVAILABLE)) return served;
+  if (typeof status !== 'number') return served;
   const { succeeded, failed } = served[access];
   const kind = withoutIds(maskSecrets(request.text));
   if (succeeded.includes(kind)) return served;
@@ -32,7 +33,10 @@ export function withRequest(served: Served, request: Seen, isBeforeFaults: boole
     const hasRoom = succeeded.length < MOST_KINDS || failed.has(kind);
     return hasRoom ? { ...served, [access]: { succeeded: [...succeeded, kind], failed } } : served;
   }
-  const isNews = isBeforeFaults && status > (failed.get(kind) ?? 0) && failed.size < MOST_KINDS;
+  // A fault may have lost what a write refers to. And a full list may lack an earlier success.
+  const isLateError = period === 'after faults' && status >= 500 && succeeded.length < MOST_KINDS;
+  const counts = period === 'before faults' || isLateError;
+  const isNews = counts && status > (failed.get(kind) ?? 0) && failed.size < MOST_KINDS;
   if (!isNews) return served;
   return { ...served, [access]: { succeeded, failed: new Map(failed).set(kind, status) } };
 }
