@@ -37,10 +37,13 @@ export type Execute = (values: Values, command: Command) => Response;
 
 let execute: Execute = keyValueStore;
 
-/** Runs `action` with all machines executing commands through `own`, a user's state machine. */
-export function executingWith<Result>(own: Execute, action: () => Result): Result {
+/**
+ * Runs `action` with all machines executing commands through `own`, a user's state machine. With
+ * null, it only undoes what an interrupted call within `action` has left.
+ */
+export function executingWith<Result>(own: Execute | null, action: () => Result): Result {
   const before = execute;
-  execute = own;
+  execute = own ?? before;
   try {
     return action();
   } finally {

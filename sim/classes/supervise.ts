@@ -1,11 +1,10 @@
 /** Runs the steps of nodes with a time limit, and finds the line of an infinite loop. */
 import inspector from 'node:inspector';
-import { realMs } from '../support/io/index.ts';
+import { realMs, timeLimits } from '../support/io/index.ts';
 import {
   beginTick,
   endTick,
   isolated,
-  limits,
   placeOfLoop,
   takeStepsInTime,
 } from '../programs/node/index.ts';
@@ -55,9 +54,13 @@ export function takeSteps(step: () => boolean, giveUp?: () => never): void {
 }
 
 function takeLimitedSteps(step: () => boolean, giveUp?: () => never): void {
-  const runMs = giveUp === undefined ? 0 : RUN_SHARE * limits.patience;
+  const runMs = giveUp === undefined ? 0 : RUN_SHARE * timeLimits.patience;
   if (giveUp !== undefined) wholeRun = { untilMs: realMs() + runMs, giveUp };
-  takeStepsInTime(step, explainTimeout, 1 + (runMs + REBUILDS * longestNode.ms) / limits.patience);
+  takeStepsInTime(
+    step,
+    explainTimeout,
+    1 + (runMs + REBUILDS * longestNode.ms) / timeLimits.patience,
+  );
 }
 
 export function supervised<Result>(work: () => Result): Result {

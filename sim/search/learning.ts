@@ -44,5 +44,30 @@ export function learningRuns(
   };
   const run: Runs['run'] = (number, watch) => drain(inSlices(number, watch));
   // A class is supervised, which is much cheaper for a whole run than for each event.
-  return protocol.isClass === true ? { run } : { run, inSlices };
+  if (protocol.isClass === true) return { run };
+  if (protocol.takeSteps === undefined) return { run, inSlices };
+  return {
+    run,
+    inSlices: (number, watch) =>
+      watch ? inSlices(number, watch) : supervisedSlices(context, () => inSlices(number)),
+  };
+}
+
+/** The attempts that share one step of the protocol. */
+const ATTEMPTS_A_STEP = 8;
+
+/** If the attempts are too long for one step, the run begins again and is supervised by event. */
+function* supervisedSlices(context: SearchContext, begin: () => Attempts): Attempts {
+  const attempts = begin();
+  const takeSome = (): IteratorResult<void, Played> => {
+    let next = attempts.next();
+    for (let i = 1; i < ATTEMPTS_A_STEP && next.done !== true; i++) next = attempts.next();
+    return next;
+  };
+  for (;;) {
+    const next = context.supervised<IteratorResult<void, Played> | null>(takeSome, () => null);
+    if (next === null) return yield* begin();
+    if (next.done === true) return next.value;
+    yield;
+  }
 }

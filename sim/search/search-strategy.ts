@@ -132,16 +132,17 @@ export class SearchContext {
    * Plays a whole run as one step, where the protocol would otherwise supervise each event. A run
    * that is too long for one step is given up, and `playAgain` makes it event by event.
    */
-  supervised(play: () => Played, playAgain: () => Played = play): Played {
-    if (this.protocol?.isClass !== true || !this.protocol.takeSteps) return play();
-    let played!: Played;
+  supervised<Result>(play: () => Result, playAgain: () => Result = play): Result {
+    const { stepper } = this;
+    if (stepper === null) return play();
+    let played!: Result;
     let isGivenUp = false;
     const step = (): boolean => {
       played = play();
       return false;
     };
     try {
-      this.protocol.takeSteps(step, () => {
+      stepper.takeSteps?.(step, () => {
         isGivenUp = true;
         throw new NotSimulatedError('the run is too long for one step');
       });
@@ -149,6 +150,22 @@ export class SearchContext {
       if (!isGivenUp) throw error;
     }
     return isGivenUp ? playAgain() : played;
+  }
+
+  /** For short work that calls many of a user's functions, such as `observe`. */
+  inOneStep(work: () => void): void {
+    const { stepper } = this;
+    if (stepper === null || stepper.isClass === true) return work();
+    stepper.takeSteps?.(() => {
+      work();
+      return false;
+    });
+  }
+
+  /** The protocol, if it supervises its steps. A run of programs is too long to be one of them. */
+  private get stepper(): World['protocol'] | null {
+    const { protocol } = this;
+    return protocol?.takeSteps === undefined || protocol.kernel !== undefined ? null : protocol;
   }
 
   /** A world that has this timeline; the search adds no faults to it. */

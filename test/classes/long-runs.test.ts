@@ -1,7 +1,7 @@
 /** The time limit is for one event, however long its run is. */
 import { expect, onTestFinished, vi } from 'vitest';
 import { Inputs } from '../../sim/classes/inputs.ts';
-import { limits } from '../../sim/programs/node/endless.ts';
+import { timeLimits } from '../../sim/support/io/index.ts';
 import { SearchContext } from '../../sim/search/index.ts';
 import { slow } from '../helpers/slow.ts';
 import { classProject, moduleWith } from './project.ts';
@@ -10,9 +10,9 @@ import { sequencer } from './sequencer.ts';
 const { search } = classProject();
 
 function limitTo(patience: number): void {
-  const before = { ...limits };
-  onTestFinished(() => void Object.assign(limits, before));
-  Object.assign(limits, { slice: 100, patience, profile: 300 });
+  const before = { ...timeLimits };
+  onTestFinished(() => void Object.assign(timeLimits, before));
+  Object.assign(timeLimits, { slice: 100, patience, profile: 300 });
 }
 
 slow('a run that outlasts the limit has the same result, also if its strategy learns', async () => {

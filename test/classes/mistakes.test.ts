@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { subject } from '../../sim/frontends/property/index.ts';
-import { limits } from '../../sim/programs/node/endless.ts';
+import { timeLimits } from '../../sim/support/io/index.ts';
 import { slow } from '../helpers/slow.ts';
 import { classProject, moduleWith } from './project.ts';
 
@@ -105,9 +105,9 @@ slow('a native add-on may be imported, but not called', async () => {
 });
 
 slow('an infinite loop is named with its line', async () => {
-  const before = { ...limits };
-  onTestFinished(() => void Object.assign(limits, before));
-  Object.assign(limits, { slice: 100, patience: 1500, profile: 300 });
+  const before = { ...timeLimits };
+  onTestFinished(() => void Object.assign(timeLimits, before));
+  Object.assign(timeLimits, { slice: 100, patience: 1500, profile: 300 });
   const { code, text } = await run(later('for (;;) Math.random();'));
   expect(text).toMatch(/\.js:3: n\d does not return from the timer/);
   expect(code).toBe(3);

@@ -3,7 +3,7 @@
  * because the profiler takes seconds to start in one that holds the code of many tests.
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { limits } from '../../sim/programs/node/endless.ts';
+import { timeLimits } from '../../sim/support/io/index.ts';
 import { runPrograms } from '../programs/run-programs.ts';
 
 const calm = `setInterval(() => console.log('calm'), 1000);`;
@@ -11,7 +11,7 @@ const errorOf = ({ name, message }: Error) => ({ name, message });
 
 // The first run compiles, which may take longer than the short limits.
 await runPrograms({ calm });
-Object.assign(limits, { slice: 100, patience: 1500, profile: 500 });
+Object.assign(timeLimits, { slice: 100, patience: 1500, profile: 500 });
 
 const ended: Record<string, object> = {};
 for (const endless of process.argv.slice(2)) {

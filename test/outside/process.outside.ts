@@ -135,28 +135,15 @@ test.each([
   expect((await cli(['replay', trace])).out).toContain('the same run');
 });
 
-test('the watchdog is off under a debugger', () => {
+test('the time limit is off under a debugger', () => {
   const look = `
     import { calls } from './sim/load/registry/calls.ts';
-    import { watchCalls } from './sim/load/registry/watchdog.ts';
-    watchCalls('lock.ts');
-    console.log(calls.counter.buffer instanceof SharedArrayBuffer);`;
+    import { limitCalls } from './sim/load/registry/time-limit.ts';
+    limitCalls();
+    console.log(calls.limit !== null);`;
   const watches = (...debugging: string[]) => {
     const args = [...debugging, '--import', 'tsx', '--input-type=module', '--eval', look];
     return spawnSync(process.execPath, args, { encoding: 'utf8' }).stdout;
   };
   expect([watches(), watches('--inspect=0')]).toEqual(['true\n', 'false\n']);
-});
-
-test('a function that never returns kills the process, because signals cannot be handled', () => {
-  writeFileSync(
-    join(folder, 'loop.ts'),
-    `import { protocol as lock } from '${process.cwd()}/test/examples/lock.ts';
-    export const protocol = { ...lock, onTimer: { ...lock.onTimer, want: () => { for (;;); } } };`,
-  );
-  const scenario = join(folder, 'loop.yaml');
-  writeFileSync(scenario, 'name: a loop\nprotocol: ./loop.ts\ncluster_config: { nodes: 3 }\n');
-  const { stderr, signal } = schism(scenario, '--no-trace');
-  expect(stderr).toContain('loop.ts: a function does not return: check for an infinite loop');
-  expect(signal).toBe('SIGKILL');
 });

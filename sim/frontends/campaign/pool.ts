@@ -1,6 +1,6 @@
 /**
  * The workers of one machine. They are processes, unlike the threads of a search, because an
- * out-of-memory error or the watchdog for user functions can kill the whole process.
+ * out-of-memory error can kill the whole process.
  */
 import { fork, type ChildProcess } from 'node:child_process';
 import { CampaignError, type Job, type Manifest, type JobResult } from './records.ts';

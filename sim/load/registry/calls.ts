@@ -1,34 +1,66 @@
-/** Counts calls of user functions, so that the watchdog thread can detect one that hangs. */
+/** Calls the functions of users' modules, and knows which one is running. */
 import { ModuleError, NotSimulatedError, isSimulatorBug } from '../../engine/index.ts';
+import type { AnyProtocol } from '../../engine/index.ts';
 
-/** Incremented on each call and each return, so it is odd while a user function runs. */
-export const calls: { counter: Int32Array } = { counter: new Int32Array(1) };
-
-/** Returns false for a nested call, which counts as part of the outer one. */
-export function enter(): boolean {
-  const { counter } = calls;
-  const before = counter[0] as number;
-  counter[0] = before | 1;
-  return (before & 1) === 0;
+/** A function of a user's module. */
+export interface Callee {
+  readonly module: string;
+  readonly what: string;
 }
 
-export function leave(isOutermost: boolean): void {
-  if (isOutermost) (calls.counter[0] as number)++;
+/** Ends a call that never returns. A browser has none; see `time-limit.ts`. */
+export interface TimeLimit {
+  readonly takeSteps: NonNullable<AnyProtocol['takeSteps']>;
+  /** Asked before each call. False if the call needs a step of its own. */
+  coversCall(): boolean;
 }
 
-export function counted<Result>(call: () => Result): Result {
-  const isOutermost = enter();
+/** An interrupted call leaves its `callee` and `node` here. */
+export const calls: { limit: TimeLimit | null; callee: Callee | null; node: string | null } = {
+  limit: null,
+  callee: null,
+  node: null,
+};
+
+/** The `takeSteps` of a protocol that calls a user's functions. */
+export function takeLimitedSteps(step: () => boolean, giveUp?: () => never): void {
+  if (calls.limit === null) while (step());
+  else calls.limit.takeSteps(step, giveUp);
+}
+
+/** Makes a call within a time limit. `node` is null for one that belongs to no single node. */
+export function limited<Result>(callee: Callee, node: string | null, call: () => Result): Result {
+  if (calls.limit?.coversCall() === false) return inOwnStep(callee, node, call);
+  const { callee: outerCallee, node: outerNode } = calls;
+  calls.callee = callee;
+  calls.node = node;
   try {
     return call();
   } finally {
-    leave(isOutermost);
+    calls.callee = outerCallee;
+    calls.node = outerNode;
   }
 }
 
+/** That costs as much as many events, so a loop over events should use `takeSteps`. */
+function inOwnStep<Result>(callee: Callee, node: string | null, call: () => Result): Result {
+  let result!: Result;
+  takeLimitedSteps(() => {
+    result = limited(callee, node, call);
+    return false;
+  });
+  return result;
+}
+
 /** Calls the function `what` of a user's module. An exception is an error in that module. */
-export function attempt<Result>(module: string, what: string, action: () => Result): Result {
+export function attempt<Result>(
+  module: string,
+  what: string,
+  action: () => Result,
+  node: string | null = null,
+): Result {
   try {
-    return counted(action);
+    return limited({ module, what }, node, action);
   } catch (error) {
     throw errorIn(module, what, error);
   }

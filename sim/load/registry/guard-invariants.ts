@@ -2,20 +2,30 @@
 import type { Fact, Finding, Invariant, Monitor, WorldView } from '../../engine/index.ts';
 import { warningsOfMonitor, type Warning } from '../../engine/index.ts';
 import { needsWholePhase } from '../../progress/index.ts';
-import { attempt, enter, errorIn, leave } from './calls.ts';
+import { errorIn, limited, type Callee } from './calls.ts';
 
-/** Wraps invariants so that errors in their monitors name the module and the invariant. */
+/** The user's invariant behind a monitor. */
+interface Guarded extends Callee {
+  readonly id: string;
+  readonly isLimited: boolean;
+}
+
+/**
+ * Wraps invariants so that errors in their monitors name the module and the invariant. Programs
+ * have time limits of their own, so their invariants are not `isLimited`.
+ */
 export function guardedInvariants(
   module: string,
   invariants: readonly Invariant[],
+  isLimited = true,
 ): readonly Invariant[] {
   // The engine recognizes a shared monitor by the identity of `together`, so preserve it.
   const shared = new Map<Together, Together>();
   return invariants.map((invariant) => {
     const { id, together } = invariant;
-    const what = `the invariant ${id}`;
+    const guarded = { module, id, what: `the invariant ${id}`, isLimited };
     const made = (make: () => Monitor): Monitor => {
-      const monitor = new GuardedMonitor(module, id, what, attempt(module, what, make));
+      const monitor = new GuardedMonitor(guarded, safely(guarded, make));
       return needsWholePhase(invariant) ? checkedAtStop(monitor, invariant) : monitor;
     };
     const create = (world: WorldView) => made(() => invariant.create(world));
@@ -46,15 +56,11 @@ type Together = NonNullable<Invariant['together']>;
 
 /** A class, because every fork of a world makes one, and a literal with getters is slow. */
 class GuardedMonitor implements Monitor {
-  private readonly module: string;
-  private readonly id: string;
-  private readonly what: string;
+  private readonly guarded: Guarded;
   private readonly monitor: Monitor;
 
-  constructor(module: string, id: string, what: string, monitor: Monitor) {
-    this.module = module;
-    this.id = id;
-    this.what = what;
+  constructor(guarded: Guarded, monitor: Monitor) {
+    this.guarded = guarded;
     this.monitor = monitor;
     this.wrapOptionalMethods(this);
   }
@@ -81,14 +87,8 @@ class GuardedMonitor implements Monitor {
   }
 
   afterEvent(world: WorldView, node: number): Finding | null {
-    const isOutermost = enter();
-    try {
-      return verdictOf(this.monitor.afterEvent(world, node));
-    } catch (error) {
-      throw errorIn(this.module, this.what, error, this.id);
-    } finally {
-      leave(isOutermost);
-    }
+    const { guarded, monitor } = this;
+    return safely(guarded, () => verdictOf(monitor.afterEvent(world, node)), guarded.id);
   }
 
   warningsSoFar(world: WorldView): readonly Warning[] {
@@ -97,7 +97,7 @@ class GuardedMonitor implements Monitor {
 
   fork(): Monitor {
     const copy = this.safely(() => this.monitor.fork());
-    return new GuardedMonitor(this.module, this.id, this.what, copy);
+    return new GuardedMonitor(this.guarded, copy);
   }
 
   /** Wraps only the methods that exist, because the engine skips monitors that lack a method. */
@@ -126,7 +126,15 @@ class GuardedMonitor implements Monitor {
   }
 
   private safely<Result>(action: () => Result): Result {
-    return attempt(this.module, this.what, action);
+    return safely(this.guarded, action);
+  }
+}
+
+function safely<Result>(guarded: Guarded, action: () => Result, invariant?: string): Result {
+  try {
+    return guarded.isLimited ? limited(guarded, null, action) : action();
+  } catch (error) {
+    throw errorIn(guarded.module, guarded.what, error, invariant);
   }
 }
 

@@ -5,7 +5,7 @@
  */
 import { ModuleError, noteUnchecked, uncheckedOf, type AnyProtocol } from '../../engine/index.ts';
 import type { ProtocolEntry } from '../../scenario/index.ts';
-import { attempt, counted, enter, errorIn, leave } from './calls.ts';
+import { attempt, errorIn, limited, takeLimitedSteps, type Callee } from './calls.ts';
 import { guardedInvariants } from './guard-invariants.ts';
 import { observationOf, shown } from './guard-observation.ts';
 import { observesRaft } from './own-raft.ts';
@@ -13,51 +13,63 @@ import { isPlainData, problemIn } from './plain-data.ts';
 
 /** Wraps a protocol so that errors name the module and the function. */
 export function guardedProtocol(module: string, protocol: AnyProtocol): AnyProtocol {
+  const [onRequest, onPersisted, observe] = ['onRequest', 'onPersisted', 'observe'].map(
+    (what): Callee => ({ module, what }),
+  ) as [Callee, Callee, Callee];
   const own: Partial<AnyProtocol> = {
     durable: protocol.durable ?? [],
-    onMessage: tableOf(protocol.onMessage, (name, handle) => (state, from, message, effects) => {
-      if (!isPlainData(message))
-        expectPlain(module, `${name} from ${from}`, message, 'the message');
-      const isOutermost = enter();
-      try {
-        return handle(state, from, message, effects);
-      } finally {
-        afterHandler(isOutermost, state, effects.self, name);
-      }
+    takeSteps: takeLimitedSteps,
+    onMessage: tableOf(protocol.onMessage, (name, handle) => {
+      const callee = { module, what: `the message ${name}` };
+      return (state, from, message, effects) => {
+        if (!isPlainData(message))
+          expectPlain(module, `${name} from ${from}`, message, 'the message');
+        try {
+          return limited(callee, effects.self, () => handle(state, from, message, effects));
+        } finally {
+          afterHandler(state, effects.self, name);
+        }
+      };
     }),
-    onTimer: tableOf(protocol.onTimer, (name, handle) => (state, effects, key) => {
-      const isOutermost = enter();
-      try {
-        return handle(state, effects, key);
-      } finally {
-        afterHandler(isOutermost, state, effects.self, name);
-      }
+    onTimer: tableOf(protocol.onTimer, (name, handle) => {
+      const callee = { module, what: `the timer ${name}` };
+      return (state, effects, key) => {
+        try {
+          return limited(callee, effects.self, () => handle(state, effects, key));
+        } finally {
+          afterHandler(state, effects.self, name);
+        }
+      };
     }),
     onRequest: (state, request, effects) => {
-      const isOutermost = enter();
       try {
-        return protocol.onRequest(state, request, effects);
+        return limited(onRequest, effects.self, () => protocol.onRequest(state, request, effects));
       } finally {
-        afterHandler(isOutermost, state, effects.self, 'onRequest');
+        afterHandler(state, effects.self, 'onRequest');
       }
     },
     start: (durable, options, effects) => {
-      const state = attempt(module, 'start', () => {
-        const made: unknown = protocol.start(durable, options, effects);
-        if (typeof made === 'object' && made !== null) return made;
-        throw new Error('the returned state is not an object');
-      });
+      const state = attempt(
+        module,
+        'start',
+        () => {
+          const made: unknown = protocol.start(durable, options, effects);
+          if (typeof made === 'object' && made !== null) return made;
+          throw new Error('the returned state is not an object');
+        },
+        effects.self,
+      );
       expectPlain(module, `start at ${effects.self}`, state, 'its state');
       return state;
     },
     observe: (state) => {
-      const isOutermost = enter();
       try {
-        return observationOf(module, protocol.observe(state));
+        return observationOf(
+          module,
+          limited(observe, null, () => protocol.observe(state)),
+        );
       } catch (error) {
         throw errorIn(module, 'observe', error);
-      } finally {
-        leave(isOutermost);
       }
     },
     ...projections(module, protocol),
@@ -65,33 +77,39 @@ export function guardedProtocol(module: string, protocol: AnyProtocol): AnyProto
   };
   if (protocol.onPersisted !== undefined) {
     own.onPersisted = (state, token, effects) => {
-      const isOutermost = enter();
       try {
-        return protocol.onPersisted?.(state, token, effects);
+        return limited(onPersisted, effects.self, () =>
+          protocol.onPersisted?.(state, token, effects),
+        );
       } finally {
-        afterHandler(isOutermost, state, effects.self, 'onPersisted');
+        afterHandler(state, effects.self, 'onPersisted');
       }
     };
   }
   const guarded = { ...protocol, ...own, isBuiltIn: false };
-  noteUnchecked(guarded, { ...guarded, ...watchedHandlers(uncheckedOf(protocol)) });
+  noteUnchecked(guarded, { ...guarded, ...limitedHandlers(module, uncheckedOf(protocol)) });
   return guarded;
 
-  /** Each wrapper calls it by itself, because a shared wrapper needs a closure for each event. */
-  function afterHandler(isOutermost: boolean, state: object, self: string, name: string): void {
-    leave(isOutermost);
+  function afterHandler(state: object, self: string, name: string): void {
     if (!isPlainData(state)) expectPlain(module, `${name} at ${self}`, state, 'its state');
   }
 }
 
-/** Only the watchdog sees these calls. Checking a state takes longer than most handlers. */
-function watchedHandlers({ onMessage, onTimer }: AnyProtocol): Partial<AnyProtocol> {
+/** These calls have only a time limit. Checking a state takes longer than most handlers. */
+function limitedHandlers(
+  module: string,
+  { onMessage, onTimer }: AnyProtocol,
+): Partial<AnyProtocol> {
   return {
-    onMessage: tableOf(onMessage, (_name, handle) => (state, from, message, effects) => {
-      counted(() => handle(state, from, message, effects));
+    onMessage: tableOf(onMessage, (name, handle) => {
+      const callee = { module, what: `the message ${name}` };
+      return (state, from, message, effects) =>
+        limited(callee, effects.self, () => handle(state, from, message, effects));
     }),
-    onTimer: tableOf(onTimer, (_name, handle) => (state, effects, key) => {
-      counted(() => handle(state, effects, key));
+    onTimer: tableOf(onTimer, (name, handle) => {
+      const callee = { module, what: `the timer ${name}` };
+      return (state, effects, key) =>
+        limited(callee, effects.self, () => handle(state, effects, key));
     }),
   };
 }

@@ -17,3 +17,4 @@ export { withStateMachine } from './state-machine/entry.ts';
 export { RAFT_EARLY_WARNINGS } from './own-raft.ts';
 export { learnSecretsOf, replacedInDraft, WITH_TEXT } from './scenario-secrets.ts';
 export { withKnownSecrets, withoutSecrets, withSecrets } from './scenario-secrets.ts';
+export { limitCalls } from './time-limit.ts';

@@ -1,12 +1,13 @@
 /** Loads the modules of a scenario's rules. */
 import { resolve } from 'node:path';
-import { isEventuallyRule, type Invariant } from '../../engine/index.ts';
+import { isEventuallyRule, type AnyProtocol, type Invariant } from '../../engine/index.ts';
 import { nodeRules } from '../../rules/index.ts';
 import { ruleModulesOf, type Catalogue, type Draft, type RuleKind } from '../../scenario/index.ts';
+import { takeLimitedSteps } from './calls.ts';
 import { guardedInvariants } from './guard-invariants.ts';
 import { loadModule, requireModule } from './load-module.ts';
 import { ruleModuleOf, rulesIn, type NamedModule } from './rule-exports.ts';
-import { watchCalls } from './watchdog.ts';
+import { limitCalls } from './time-limit.ts';
 
 export async function loadRuleModules(
   keys: readonly { readonly kind: RuleKind; readonly module: string | undefined }[],
@@ -28,7 +29,7 @@ export async function withNodeRules(
   folder: string,
 ): Promise<Catalogue> {
   const all = await loadRuleModules(ruleModulesOf(draft), folder);
-  for (const { name } of all) watchCalls(name);
+  if (all.length > 0) limitCalls();
   return all.reduce((known, one) => withRules(known, one, all), catalogue);
 }
 
@@ -38,6 +39,7 @@ export function withNodeRulesNow(catalogue: Catalogue, draft: Draft): Catalogue 
     const path = resolve(name);
     return { kind, name, path, exported: requireModule(name, path) };
   });
+  if (all.length > 0) limitCalls();
   return all.reduce((known, one) => withRules(known, one, all), catalogue);
 }
 
@@ -59,7 +61,13 @@ function withRules(
     // A scenario may be opened again with the catalogue that it has got.
     const isOther = ({ id }: Invariant): boolean => !added.some((one) => one.id === id);
     const invariants = [...entry.invariants.filter(isOther), ...added];
-    return [name, { ...entry, invariants }] as const;
+    const create: typeof entry.create = (mutants) => withLimitedSteps(entry.create(mutants));
+    return [name, { ...entry, create, invariants }] as const;
   });
   return { ...catalogue, protocols: new Map(protocols) };
+}
+
+function withLimitedSteps(protocol: AnyProtocol): AnyProtocol {
+  if (protocol.takeSteps !== undefined) return protocol;
+  return Object.assign({}, protocol, { takeSteps: takeLimitedSteps });
 }

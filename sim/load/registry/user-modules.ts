@@ -29,7 +29,7 @@ import { ruleModuleOf, rulesIn } from './rule-exports.ts';
 import { loadRuleModules, withNodeRules } from './rule-modules.ts';
 import { learnPassedOn } from './scenario-secrets.ts';
 import { withStateMachine } from './state-machine/entry.ts';
-import { watchCalls } from './watchdog.ts';
+import { limitCalls } from './time-limit.ts';
 
 /**
  * Extends the catalogue with the module that the scenario names, relative to `file`. The module
@@ -59,7 +59,7 @@ async function loadStateMachine(name: string | null, folder: string, catalogue: 
   if (name === null) return catalogue;
   const module = await loadModule(name, resolve(folder, name));
   if (typeof module === 'string') return { ...catalogue, failures: new Map([[name, module]]) };
-  watchCalls(name);
+  limitCalls();
   return withStateMachine(catalogue, name, module);
 }
 
@@ -143,7 +143,7 @@ export async function withCluster(
   const entry = withStory(await clusterEntry(cluster, workloads));
   // These invariants report errors against the program themselves, so do not blame the rules.
   const invariants = entry.invariants.flatMap((one) =>
-    /^(?:raft|finally|workload)\//.test(one.id) ? [one] : guardedInvariants(rules, [one]),
+    /^(?:raft|finally|workload)\//.test(one.id) ? [one] : guardedInvariants(rules, [one], false),
   );
   const guarded = { ...entry, invariants };
   return { ...catalogue, protocols: new Map([...catalogue.protocols, [PROGRAMS, guarded]]) };
@@ -233,6 +233,6 @@ async function loadEntry(
     const { loadClass } = await import('../../classes/index.ts');
     return classEntry(loadClass, name, path, Draft.of(text).source('').data);
   }
-  watchCalls(name);
+  limitCalls();
   return entryOf(name, module, known);
 }

@@ -2,7 +2,7 @@
 import { withKnownSecrets } from '../registry/index.ts';
 import { isAbsolute, resolve } from 'node:path';
 import { isCore } from '../../compiled/index.ts';
-import { catalogue, entryOf, withEntry, withStateMachine } from '../registry/index.ts';
+import { catalogue, entryOf, limitCalls, withEntry, withStateMachine } from '../registry/index.ts';
 import { classEntry, isClassFile, isClassModule, withNodeRulesNow } from '../registry/index.ts';
 import type { LoadClass } from '../../classes/index.ts';
 import { checkSource, Draft, formatProblems, pathAt, prepare } from '../../scenario/index.ts';
@@ -145,6 +145,7 @@ function withModule(draft: Draft, module?: ProtocolModule, loadClass?: LoadClass
     );
   }
   const machine = pathAt(draft, 'state_machine');
+  if (machine !== null && module) limitCalls();
   if (machine !== null) return module ? withStateMachine(catalogue, machine, module) : catalogue;
   const protocol = draft.at('protocol');
   const name = typeof protocol === 'string' ? protocol : '';
@@ -156,6 +157,7 @@ function withModule(draft: Draft, module?: ProtocolModule, loadClass?: LoadClass
         'and call subject(scenario, module)',
     );
   }
+  if (!isClass && !isCore(name)) limitCalls();
   const entry = isClass
     ? classEntry(loadClass, name, resolve(name), draft.source('').data, module)
     : entryOf(name, module ?? {}, catalogue);

@@ -1,5 +1,5 @@
 /** Explores a scenario's whole state space within bounds. */
-import { aside, tallyOf, type Tally, type Violation } from '../../engine/index.ts';
+import { aside, takeSteps, tallyOf, type Tally, type Violation } from '../../engine/index.ts';
 import { BreadthFirst } from '../../search/model-checker/index.ts';
 import type { Exploration, WorldModel, WorldState } from '../../search/model-checker/index.ts';
 import { tryChanged, type Subject } from '../../load/run/index.ts';
@@ -37,6 +37,18 @@ export interface ExhaustOptions {
 /** The number of states between two checks of the time limit and of signals. */
 const SLICE = 4096;
 
+/** Each state is one step of the protocol, so that a handler which never returns is ended. */
+function advance(
+  search: BreadthFirst<WorldState, number>,
+  { protocol }: WorldModel,
+): Exhausted['exploration'] | null {
+  if (protocol.takeSteps === undefined) return search.advance(SLICE);
+  let exploration: Exhausted['exploration'] | null = null;
+  let left = SLICE;
+  takeSteps(protocol, () => (exploration = search.advance(1)) === null && --left > 0);
+  return exploration;
+}
+
 /** Trusts the protocol's inert messages first. If that proves wrong, explores again with them. */
 export async function exhaust(
   target: ExhaustTarget,
@@ -48,7 +60,7 @@ export async function exhaust(
     const search = new BreadthFirst(model, { maxStates: target.maxStates });
     let exploration: Exhausted['exploration'] | null = null;
     while (exploration === null) {
-      exploration = isOver() ? search.stop() : search.advance(SLICE);
+      exploration = isOver() ? search.stop() : advance(search, model);
       onProgress(search.distinct, search.levels);
       // Node delivers signals only between ticks of the event loop.
       await nextTurn();

@@ -13,8 +13,10 @@ export const MOST_LIMITED_RUNS = 20;
 /** If a search begins with this many, the limit hardly depends on the faults. */
 const MOST_AT_START = 3;
 
+/** A function that never returns ends the search, because it must be fixed before all else. */
 export function isLimit(error: unknown): boolean {
-  return error instanceof NotSimulatedError && ['limit', 'storm'].includes(error.reason);
+  if (!(error instanceof NotSimulatedError) || 'endlessFunction' in error.data) return false;
+  return ['limit', 'storm'].includes(error.reason);
 }
 
 export function limitedRun(run: number, error: RunError): LimitedRun {

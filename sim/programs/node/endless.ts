@@ -2,54 +2,21 @@
  * Detects infinite loops in programs. The steps of a run execute in slices with a time limit. If a
  * slice times out, the tick in progress runs again under a profiler, which locates the loop.
  */
-import { executionAsyncId } from 'node:async_hooks';
 import { Session, type Profiler } from 'node:inspector';
-import vm from 'node:vm';
 import { EndlessError, NotSimulatedError } from '../../engine/index.ts';
-import { realMs } from '../../support/io/index.ts';
+import { endsWithin, takeSlices, timeLimits } from '../../support/io/index.ts';
 import { abandonBuild } from './code/index.ts';
 import { watchAllocation } from './allocation.ts';
 import { runtime } from './runtime.ts';
 
-/**
- * In real milliseconds. A slice ends after `slice`, and its last step may take `patience` longer.
- */
-export const limits = { slice: 1000, patience: 30_000, profile: 1000 };
-
-const slot = Symbol.for('schism.slice');
-const host = globalThis as unknown as Record<symbol, (() => void) | undefined>;
-const script = new vm.Script(`globalThis[Symbol.for('schism.slice')]()`);
 let isLimited = false;
 
-/**
- * Returns whether `work` finished within `ms`. If not, it was interrupted at an arbitrary point.
- */
-function endsWithin(ms: number, work: () => void): boolean {
-  const before = runtime.current;
-  const { settling } = runtime;
-  const asyncId = executionAsyncId();
-  host[slot] = work;
-  try {
-    script.runInThisContext({ timeout: Math.ceil(ms) });
-    return true;
-  } catch (error) {
-    if ((error as { code?: unknown }).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
-    runtime.current = before;
-    runtime.settling = settling;
-    if (executionAsyncId() !== asyncId) leaveAsyncContexts(error);
-    return false;
-  }
-}
-
-/**
- * Interrupted code has not left its async context, and Node aborts when it detects that. Node
- * clears all contexts only after an uncaught error that was handled, so this fakes one.
- */
-function leaveAsyncContexts(error: unknown): void {
-  const isTaken = process.hasUncaughtExceptionCaptureCallback();
-  if (!isTaken) process.setUncaughtExceptionCaptureCallback(() => {});
-  (process as unknown as { _fatalException(error: unknown): void })._fatalException(error);
-  if (!isTaken) process.setUncaughtExceptionCaptureCallback(null);
+/** An interrupted tick has not told the runtime of its end. */
+function ticksEndWithin(ms: number, work: () => void): boolean {
+  const { current, settling } = runtime;
+  if (endsWithin(ms, work)) return true;
+  Object.assign(runtime, { current, settling });
+  return false;
 }
 
 /**
@@ -67,16 +34,7 @@ export function takeStepsInTime(step: () => boolean, explain: () => string, slow
   const { settling } = runtime;
   runtime.settling = true;
   try {
-    let isOver = false;
-    const slice = () => {
-      const end = realMs() + limits.slice;
-      do isOver = !step();
-      while (!isOver && realMs() < end);
-    };
-    for (;;) {
-      if (!endsWithin(limits.slice + slowness * limits.patience, slice)) throw cutOff(explain);
-      if (isOver) return;
-    }
+    if (!takeSlices(step, slowness * timeLimits.patience, ticksEndWithin)) throw cutOff(explain);
   } finally {
     isLimited = false;
     runtime.settling = settling;
@@ -87,8 +45,8 @@ export function takeStepsInTime(step: () => boolean, explain: () => string, slow
 function cutOff(explain: () => string): NotSimulatedError {
   if (!abandonBuild()) return new EndlessError(explain());
   return new NotSimulatedError(
-    `compiling a module took more than ${limits.patience / 1000} s; the machine may be too busy: ` +
-      'run the test again',
+    `compiling a module took more than ${timeLimits.patience / 1000} s; ` +
+      'the machine may be too busy: run the test again',
   );
 }
 
@@ -105,7 +63,7 @@ export function placeOfLoop(work: () => void, deoptimizes: boolean): string | nu
     // The profiler misses a loop that V8 has already optimized. This call discards such code.
     if (deoptimizes) session.post('Profiler.startPreciseCoverage', { callCount: true });
     session.post('Profiler.start');
-    endsWithin(limits.profile, work);
+    ticksEndWithin(timeLimits.profile, work);
     session.post('Profiler.stop', (_error, result) => {
       profile = result?.profile ?? null;
     });

@@ -7,7 +7,7 @@ export { foldersOf } from './code/located.ts';
 export { resultCache, type ResultCache } from './code/results.ts';
 export { rulesModule, asExpression } from './code/rules-module.ts';
 export { Coverage, noteInputKind, withoutCoverage, type Instrumented } from './coverage/index.ts';
-export { limits, placeOfLoop, takeStepsInTime } from './endless.ts';
+export { placeOfLoop, takeStepsInTime } from './endless.ts';
 export { HeapWatch } from './heap.ts';
 export { findHoldings, type Holdings } from './held/index.ts';
 export { TickCache } from './history.ts';

@@ -17,7 +17,7 @@ import type { Envelope, ScriptedCommand, Timer } from './plan.ts';
 export function hasLightWorld({ protocol, config, nodes }: World, scope: Scope): boolean {
   const isAsynchronous = protocol.assumesSynchrony !== true && scope.faults === undefined;
   if (protocol.isCostlyToCopy === true || nodes.some(hasOwnMemory)) return false;
-  const isBare = protocol.kernel === undefined && protocol.takeSteps === undefined;
+  const isBare = protocol.kernel === undefined && protocol.isClass !== true;
   return isAsynchronous && isBare && config.pausable === undefined && config.startup === undefined;
 }
 

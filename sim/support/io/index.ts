@@ -67,3 +67,4 @@ export { isAlive, withFolderLock } from './folder-lock.ts';
 export { runnerTimeout, runningTest, startTestClock, type RunnerTimeout } from './running-test.ts';
 export { signalPoll } from './signal-watch.ts';
 export { drive } from './drive.ts';
+export { endsWithin, hasTimeLimit, takeSlices, timeLimits } from './time-limit.ts';

@@ -3,6 +3,7 @@ import { clientName, isObject, ModuleError } from '../../../engine/index.ts';
 import type { Command, Workload, WorldConfig } from '../../../engine/index.ts';
 import { plainIds, REPLICATING } from '../../../scenario/index.ts';
 import type { Catalogue, ProtocolEntry } from '../../../scenario/index.ts';
+import { errorIn } from '../calls.ts';
 import { guardedInvariants } from '../guard-invariants.ts';
 import { historyInvariantsOf } from './history.ts';
 import { deterministic, ruleInvariant, type Rule } from './invariants.ts';
@@ -90,9 +91,10 @@ function commandsOf(
     };
     let made: unknown;
     try {
-      made = withSources({ now: 0, draw }, new Set(), () => operation(random, clientName(client)));
+      const [callee, node] = [{ module: name, what: 'operation' }, clientName(client)];
+      made = withSources({ callee, node, now: 0, draw }, new Set(), () => operation(random, node));
     } catch (error) {
-      throw new ModuleError(name, 'operation', error);
+      throw errorIn(name, 'operation', error);
     }
     const type = isObject(made) ? made['type'] : undefined;
     if (typeof type !== 'string' || !/^[\w.:/-]+$/.test(type)) {

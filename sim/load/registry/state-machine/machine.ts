@@ -65,10 +65,12 @@ export class OwnMachine {
     let draws = 0;
     const draw = (bound: number) => valueOf(finish(mix(mixString(now | 0, key), draws++)), bound);
     const [state, used] = [JSON.parse(before.text) as unknown, new Set<string>()];
-    const returned = withSources({ now, draw }, used, () =>
-      this.definition.apply(state, JSON.parse(asked) as Command),
-    );
     const what = `apply of ${asked}`;
+    const returned = withSources(
+      { callee: { module: this.module, what }, node: replica, now, draw },
+      used,
+      () => this.definition.apply(state, JSON.parse(asked) as Command),
+    );
     if (returned instanceof Promise)
       throw new ModuleError(this.module, what, 'it must not be async');
     const changed = this.checked(state, what, 'the state');

@@ -1,9 +1,11 @@
 /** A protocol whose replicas run a user's state machine in place of the key-value store. */
 import { executingWith, type Execute } from '../../../../protocols/common/index.ts';
-import { ModuleError } from '../../../engine/index.ts';
+import { ModuleError, NotSimulatedError } from '../../../engine/index.ts';
 import type { AnyMessage, AnyProtocol, Command, Effects, Plain } from '../../../engine/index.ts';
 import { probe } from '../../../faults/index.ts';
+import { takeLimitedSteps } from '../calls.ts';
 import { valueFor, type OwnMachine, type Transition } from './machine.ts';
+import { restoreSources } from './sandbox.ts';
 
 /** `position` is the number of commands that the replica has applied, including this one. */
 export type Applied = Transition & { readonly position: number };
@@ -47,7 +49,7 @@ export function withMachine(protocol: AnyProtocol, machine: OwnMachine): AnyProt
       const before = held === null ? machine.initial : valueFor(held);
       return machine.step(before, command, effects.self, effects.now());
     } catch (cause) {
-      if (cause instanceof ModuleError) throw cause;
+      if (cause instanceof ModuleError || cause instanceof NotSimulatedError) throw cause;
       const text = cause instanceof Error ? cause.message : String(cause);
       throw new Error(`apply of ${JSON.stringify(command)} threw: ${text}`, { cause });
     }
@@ -60,6 +62,14 @@ export function withMachine(protocol: AnyProtocol, machine: OwnMachine): AnyProt
   return {
     ...protocol,
     takesPuts: false,
+    takeSteps(step, giveUp) {
+      // A time limit skips the `finally` blocks within it.
+      try {
+        executingWith(null, () => takeLimitedSteps(step, giveUp));
+      } finally {
+        restoreSources();
+      }
+    },
     start: (durable, options, effects) =>
       handle(null, effects, () => protocol.start(durable, options, effects)),
     onMessage: each(

@@ -3,9 +3,12 @@
  * differs between replicas, as in production, but the run still reproduces from its seed.
  */
 /// <reference lib="esnext.temporal" />
-import { counted } from '../calls.ts';
+import { limited, type Callee } from '../calls.ts';
 
 export interface Sources {
+  readonly callee: Callee;
+  /** The replica or client. */
+  readonly node: string;
   /** Milliseconds since the run began. */
   readonly now: number;
   /** An integer in [0, bound). */
@@ -59,10 +62,22 @@ export function withSources<Result>(
     [crypto, 'randomUUID', noting('crypto.randomUUID()', uuid)],
   ];
   const before = patches.map(([owner, name]) => Reflect.get(owner, name) as unknown);
-  for (const [owner, name, value] of patches) Reflect.set(owner, name, value);
+  undo = () => patches.forEach(([owner, name], i) => Reflect.set(owner, name, before[i]));
   try {
-    return counted(call);
+    // The time limit reads the real clock, so it begins first.
+    return limited(sources.callee, sources.node, () => {
+      for (const [owner, name, value] of patches) Reflect.set(owner, name, value);
+      return call();
+    });
   } finally {
-    patches.forEach(([owner, name], i) => Reflect.set(owner, name, before[i]));
+    restoreSources();
   }
+}
+
+let undo: (() => void) | null = null;
+
+/** Also call it after a time limit, which skips `finally`. */
+export function restoreSources(): void {
+  undo?.();
+  undo = null;
 }

@@ -39,6 +39,7 @@ interface Timer {
 export class WorldModel implements Model<WorldState, number> {
   readonly name: string;
   readonly bounds: string;
+  readonly protocol: WorldConfig['protocol'];
   readonly properties: readonly Property<WorldState>[];
   private readonly limits: WorldBounds;
   private readonly table: NodeStatesTable;
@@ -59,6 +60,7 @@ export class WorldModel implements Model<WorldState, number> {
   constructor(config: WorldConfig, bounds: WorldBounds) {
     assert(!config.network.fifo, 'exhaustive search lets links reorder');
     assert(config.nodes <= 7, 'exhaustive search is for at most seven nodes');
+    this.protocol = config.protocol;
     this.limits = bounds;
     this.limited = Object.keys(bounds.timers);
     this.base = TIMERS + this.limited.length;

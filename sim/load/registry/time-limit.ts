@@ -1,0 +1,81 @@
+/** Ends a function of a user's protocol, state machine or rule that never returns. */
+import inspector from 'node:inspector';
+import { EndlessError, NotSimulatedError } from '../../engine/index.ts';
+import {
+  endsWithin,
+  hasTimeLimit,
+  realMs,
+  takeSlices,
+  timeLimits,
+} from '../../support/io/index.ts';
+import { calls } from './calls.ts';
+import { LoopFinder } from './loop-finder.ts';
+
+/** The time of a run that is one step, as a share of the time that its last call may add. */
+const RUN_SHARE = 0.1;
+/** With less of the processor than this share of its time, a step has hardly run. */
+const LEAST_SHARE = 0.1;
+
+let finder: LoopFinder | null = null;
+/** Set while a whole run is one step. A time limit cannot be extended, so the run ends first. */
+let wholeRun: { readonly untilMs: number; readonly giveUp: () => never } | null = null;
+
+/** Limits all later calls, except under a debugger, where a breakpoint may last for any time. */
+export function limitCalls(): void {
+  if (calls.limit !== null || inspector.url() !== undefined) return;
+  finder = new LoopFinder();
+  calls.limit = { takeSteps, coversCall };
+}
+
+function coversCall(): boolean {
+  if (wholeRun !== null && realMs() > wholeRun.untilMs) wholeRun.giveUp();
+  return hasTimeLimit();
+}
+
+function takeSteps(step: () => boolean, giveUp?: () => never): void {
+  if (hasTimeLimit()) {
+    while (step());
+    return;
+  }
+  const runMs = giveUp === undefined ? 0 : RUN_SHARE * timeLimits.patience;
+  let before = process.threadCpuUsage();
+  calls.callee = null;
+  wholeRun = giveUp === undefined ? null : { untilMs: realMs() + runMs, giveUp };
+  const measured = (ms: number, slice: () => void): boolean => {
+    before = process.threadCpuUsage();
+    return endsWithin(ms, slice);
+  };
+  try {
+    if (takeSlices(step, runMs + timeLimits.patience, measured)) return;
+  } finally {
+    wholeRun = null;
+  }
+  const { user, system } = process.threadCpuUsage(before);
+  const hasComputed = (user + system) / 1000 >= LEAST_SHARE * timeLimits.patience;
+  // A run that has only been kept waiting is made again.
+  if (!hasComputed) giveUp?.();
+  throw hasComputed ? loopError() : new NotSimulatedError(waitText());
+}
+
+function loopError(): EndlessError {
+  const { callee, node } = calls;
+  if (callee === null) {
+    return new EndlessError(
+      'a run does not end in time: look for an infinite loop, or shorten the duration',
+    );
+  }
+  const { module, what } = callee;
+  const place = finder?.placeOfLoop(timeLimits.patience) ?? module;
+  const text = node === null ? `${what} does not return` : `${node} does not return from ${what}`;
+  const message = `${place}: ${text}: is there an infinite loop?`;
+  return new EndlessError(message, 'limit', { endlessFunction: what });
+}
+
+function waitText(): string {
+  const { callee } = calls;
+  const what = callee === null ? 'a step of the run' : `${callee.module}: ${callee.what}`;
+  return (
+    `${what} has waited for ${timeLimits.patience / 1000} s without computing; ` +
+    'unless it blocks, the machine may be too busy: run the test again'
+  );
+}
