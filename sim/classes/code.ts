@@ -13,6 +13,8 @@ export interface ClassCode {
   /** Its path in stack frames. */
   readonly file: string;
   readonly text: string;
+  /** It or one of its imports has a top-level await. */
+  readonly waits: boolean;
   readonly realm: Realm;
   readonly builtins: Builtins;
   /** Each node evaluates all packages for itself, except the module's `sharedPackages`. */
@@ -36,7 +38,7 @@ const engine = Object.freeze({
   membershipChanges,
   termination,
 });
-const BUILTINS = 'return { Promise, Map, Set, Date, object: () => ({}), array: () => [] };';
+const BUILTINS = 'return { Promise, Map, Set, Date, RegExp, object: () => ({}), array: () => [] };';
 
 /** A package with these exports, and no file. */
 export function sourceWith(name: string, exports: object): Source {
@@ -81,6 +83,7 @@ export function compileClass(name: string, path: string): ClassCode {
     name,
     file: code.main.place.slice('/app/'.length),
     text: readFileSync(path, 'utf8'),
+    waits: code.waits,
     realm,
     builtins: realm.compile({ code: BUILTINS, file: 'schism:builtins' })() as Builtins,
     shared: { sources, keeper: null, packages: new Set() },

@@ -2,7 +2,7 @@
 import { basename } from 'node:path';
 import { inspect } from 'node:util';
 import type { ClassDetails, Frames, NodeId, Plain, Request, Response } from '../engine/index.ts';
-import { noteInputKind, type Timer, type Timers } from '../programs/node/index.ts';
+import { noteInputKind, UncopyableError, type Timer, type Timers } from '../programs/node/index.ts';
 import type { ClassCode } from './code.ts';
 import { callersNow, CREATE, currentFrames, isBugInSubmit, mistake } from './errors.ts';
 import { HostPorts, type Owner, type Signer } from './host.ts';
@@ -14,7 +14,7 @@ import type { Input, Output, Start, Step } from './step.ts';
 import { TICKS, TimerSlots, type Called } from './timers.ts';
 import { END_OF_TURN, Turns } from './turns.ts';
 import type { CreateNode, HostedNode } from './types.ts';
-import { isFields, restored, shown, stored, UncopyableError } from './values.ts';
+import { isFields, restored, shown, stored } from './values.ts';
 import type { Builtins, Fields } from './values.ts';
 import { OpenWork } from './work.ts';
 
@@ -245,7 +245,8 @@ export class LiveNode implements Owner {
   }
 
   private create(): void {
-    const create = () => (this.process.load()['default'] as CreateNode)(this.ports.host);
+    const create = () =>
+      this.process.load((exported) => (exported['default'] as CreateNode)(this.ports.host));
     const accept = (node: unknown): void => {
       const problem = shapeProblem(node);
       if (problem !== null) return this.blame(CREATE, problem);

@@ -13,6 +13,8 @@ import type { TimerChange } from './timers.ts';
 import type { Fields } from './values.ts';
 
 const MOST_NODES = 7;
+/** An interval may run beside a top-level await that never ends. */
+const MOST_TIMERS = 10_000;
 
 /** For steps outside a run. */
 export const idleSigner: Signer = { sign: () => ({ signer: 'n1', tag: 0 }), verify: () => true };
@@ -30,8 +32,7 @@ export interface Probed {
 
 export function exportsOf(code: ClassCode): Exports {
   const process = new ClassProcess(code, 'n1', 1, () => {});
-  let exported: Exports = {};
-  supervised(() => process.run(0, 0, () => (exported = process.load())));
+  const exported = supervised(() => loadedIn(process));
   const { refusedAddOn: addOn } = process.instance.own;
   if (process.failure !== null && addOn !== undefined && !code.replaced.has(addOn)) {
     // A library imports its default storage, such as SQLite, even if it gets another.
@@ -40,9 +41,23 @@ export function exportsOf(code: ClassCode): Exports {
     return exportsOf(code);
   }
   if (process.failure !== null) throw process.failure;
+  if (exported === null) throw mistake(code, 'the module', 'its top-level await never ends');
   const create = exported['default'];
   if (typeof create === 'function' && !/^class\b/.test(String(create))) return exported;
   throw mistake(code, CREATE, 'expected a function (host) => ({ receive, submit, observe })');
+}
+
+/** A top-level await may need timers, or work of the thread pool. Null if it does not end. */
+function loadedIn(process: ClassProcess): Exports | null {
+  const { instance } = process;
+  let exported: Exports | null = null;
+  process.run(0, 0, () => process.load((all) => (exported = all)));
+  for (let count = 0; count < MOST_TIMERS && process.failure === null; count++) {
+    const timer = exported === null ? instance.timers.take(Infinity) : null;
+    if (timer === null) break;
+    process.run(timer.at, timer.at, () => instance.fire(timer));
+  }
+  return exported;
 }
 
 export function probe(code: ClassCode, count: number, options: Plain): Probed {

@@ -61,13 +61,16 @@ export class ClassProcess {
     this.instance.holding.add({ holds: true });
   }
 
-  /** Evaluates the module, within `run`. It is not the main file, as in a test. */
-  load(): Exports {
-    const { realm, shared } = this.code;
+  /**
+   * Evaluates the module, within `run`, and gives its exports to `use`. It is not the main file, as
+   * in a test. With a top-level await, the result is a promise.
+   */
+  load(use: (exported: Exports) => unknown): unknown {
+    const { realm, shared, waits } = this.code;
+    const { main } = shared.sources;
     this.instance.start();
-    const exported = realm.inside.load(shared.sources.main, '/app/') as Exports;
-    if (typeof exported !== 'function') return exported ?? {};
-    return Object.assign({ default: exported }, exported);
+    const loaded = () => use(asExports(realm.inside.load(main, '/app/')));
+    return waits ? (realm.inside.evaluate(main, '/app/') as Promise<void>).then(loaded) : loaded();
   }
 
   /** Calls `act`, and all callbacks and promise reactions that follow at the same time. */
@@ -85,6 +88,11 @@ export class ClassProcess {
     const fullHeap = code.heap.afterTick(instance.id);
     if (fullHeap !== null) throw new EndlessError(`at ${Math.round(steady)} ms ${fullHeap}`);
   }
+}
+
+function asExports(exported: unknown): Exports {
+  if (typeof exported !== 'function') return (exported ?? {}) as Exports;
+  return Object.assign({ default: exported }, exported as object);
 }
 
 /** A shared package calls this for whichever node is running. */

@@ -1,7 +1,12 @@
 /** Copies values between a node's objects and the engine's frozen plain data. */
 import { types } from 'node:util';
 import { isMapping, type Plain } from '../engine/index.ts';
-import { nodesIn, syntaxOf } from '../support/syntax/index.ts';
+import {
+  contentOf,
+  errorFields,
+  expectContentInFields,
+  UncopyableError,
+} from '../programs/node/index.ts';
 import { hasHiddenFields, hiddenFieldsIn, keepHiddenFields } from './hidden-fields.ts';
 
 export type Fields = { readonly [field: string]: Plain | undefined };
@@ -12,6 +17,7 @@ export interface Builtins {
   readonly Map: MapConstructor;
   readonly Set: SetConstructor;
   readonly Date: DateConstructor;
+  readonly RegExp: RegExpConstructor;
   object(): Record<string, unknown>;
   array(): unknown[];
 }
@@ -20,8 +26,6 @@ export interface Builtins {
 const DEEPEST = 60;
 /** The depth of an observed field, such as `decisions`. Invariants compare what is deeper. */
 const FIELD_DEPTH = 1;
-
-export class UncopyableError extends Error {}
 
 export function isFields(value: unknown): value is Fields {
   return isMapping(value);
@@ -61,6 +65,7 @@ function isOrdinary(value: unknown): boolean {
     fields[Symbol.toStringTag] === undefined &&
     fields['toJSON'] === undefined &&
     fields['stack'] === undefined &&
+    fields['exec'] === undefined &&
     fields['$'] === undefined
   );
 }
@@ -86,7 +91,7 @@ function copyFields(value: Fields, old: Plain | undefined, replace: Replace, dep
   let same = 0;
   const names = Object.keys(value);
   const isCompared = replace !== tagged && depth > FIELD_DEPTH;
-  if (isCompared || names.length === 0) expectNoPrivateFields(value);
+  expectContentInFields(value, names.length, isCompared);
   for (const name of names) {
     const part: unknown = value[name];
     if (part === undefined || typeof part === 'function' || name === '__proto__') continue;
@@ -113,30 +118,6 @@ function replaceFor(observation: Fields, name: string): Replace {
   return name === 'log' && 'commitIndex' in observation ? logged : simplified;
 }
 
-const PRIVATE_FIELD = /this\.#\w+\b(?!\()|PrivateField/;
-const publicClasses = new WeakSet<object>();
-
-/** Objects that differ only in private fields would have equal copies, and so would agree. */
-function expectNoPrivateFields({ constructor: Class }: object): void {
-  if (typeof Class !== 'function' || publicClasses.has(Class)) return;
-  for (let one: unknown = Class; typeof one === 'function'; one = Object.getPrototypeOf(one)) {
-    if (!PRIVATE_FIELD.test(String(one)) || !usesPrivateName(one)) continue;
-    throw new UncopyableError(`a ${Class.name} has private fields: copy them, or add toJSON`);
-  }
-  publicClasses.add(Class);
-}
-
-/** The pattern may have matched a comment or a string. */
-function usesPrivateName(Class: object): boolean {
-  const syntax = syntaxOf(Class);
-  if (syntax === null) return true;
-  return nodesIn(syntax).some((node) => {
-    const name = node.type === 'MemberExpression' ? node.property : node;
-    if (name.type === 'Identifier') return name.name.includes('PrivateField');
-    return name.type === 'PrivateIdentifier';
-  });
-}
-
 function firstFields(from: Fields | undefined, names: readonly string[], count: number) {
   const fields: Record<string, Plain> = {};
   for (let i = 0; i < count; i++) fields[names[i] as string] = from?.[names[i] as string] as Plain;
@@ -152,6 +133,8 @@ function tagged(value: unknown): unknown {
   if (types.isSet(value)) return { $: 'Set', value: [...value] };
   if (types.isDate(value)) return { $: 'Date', value: value.getTime() };
   if (types.isNativeError(value)) return { $: 'Error', value: Object.entries(errorFields(value)) };
+  if (types.isRegExp(value)) return { $: 'RegExp', value: [value.source, value.flags] };
+  expectCloneable(value);
   const data = asData(value);
   return isFields(data) && '$' in data ? { $: 'Object', value: Object.entries(data) } : data;
 }
@@ -207,18 +190,16 @@ function keyText(key: unknown): string {
   return typeof plain === 'string' ? plain : JSON.stringify(plain);
 }
 
-function errorFields(error: Error): object {
-  return Object.assign({ name: error.name, message: error.message }, error);
-}
-
 function asData(value: unknown): unknown {
   if (typeof value !== 'object') throw new UncopyableError(`a ${typeof value} is not data`);
-  if (types.isPromise(value)) throw new UncopyableError('a promise is not data: await it');
-  if (Symbol.iterator in (value as object) && 'next' in (value as object)) {
-    throw new UncopyableError('an iterator is not data: spread it into an array');
-  }
-  const { toJSON } = value as { readonly toJSON?: unknown };
-  return typeof toJSON === 'function' ? toJSON.call(value) : value;
+  return contentOf(value as object);
+}
+
+/** Node refuses to send a Temporal value or a URL. Its `toJSON` would turn it into a string. */
+function expectCloneable(value: unknown): void {
+  const tag: unknown = Reflect.get(Object(value) as object, Symbol.toStringTag);
+  if (typeof tag !== 'string' || !/^(?:Temporal\.\w+|URL)$/.test(tag)) return;
+  throw new UncopyableError(`a ${tag} cannot be cloned: use its toString()`);
 }
 
 function isBinary(value: unknown): value is ArrayBufferView | ArrayBuffer {
@@ -259,11 +240,19 @@ function untagged(tag: string, content: never, own: Builtins): unknown {
   if (tag === 'Set') return new own.Set(content);
   if (tag === 'Date') return new own.Date(content);
   if (tag === 'Object') return Object.assign(own.object(), Object.fromEntries(content));
-  if (tag === 'Error') return Object.assign(new Error('remote'), Object.fromEntries(content));
+  if (tag === 'RegExp') return new own.RegExp(...(content as [string, string]));
+  if (tag === 'Error') return restoredError(Object.fromEntries(content));
   // A small Buffer lies in a pool that all nodes share.
   const { buffer } = new Uint8Array(Buffer.from(content, 'hex'));
   if (tag === 'ArrayBuffer') return buffer;
   if (tag === 'Buffer') return Buffer.from(buffer);
   if (!/^DataView$|\d(?:Clamped)?Array$/.test(tag)) return content;
   return Reflect.construct(Reflect.get(globalThis, tag) as typeof DataView, [buffer]);
+}
+
+const ERRORS = [EvalError, RangeError, ReferenceError, SyntaxError, TypeError, URIError];
+
+function restoredError(fields: Readonly<Record<string, unknown>>): Error {
+  const Kind = ERRORS.find(({ name }) => name === fields['name']) ?? Error;
+  return Object.assign(new Kind('remote'), fields);
 }

@@ -5,7 +5,7 @@ import { oddityIn } from '../../sim/engine/index.ts';
 import { bodyOf, envelopeOf } from '../../sim/classes/messages.ts';
 import { restored, shown, stored } from '../../sim/classes/values.ts';
 
-const builtins = { Promise, Map, Set, Date, object: () => ({}), array: () => [] };
+const builtins = { Promise, Map, Set, Date, RegExp, object: () => ({}), array: () => [] };
 const anything = fc.anything({
   key: fc.constantFrom('type', 'stream', '$', '$body', '$call', 'value', 'stack', 'length', 'a'),
   withBigInt: true,
@@ -41,4 +41,16 @@ test('equal sets are equal decisions, and a set of decisions keeps its order', (
   const set = new Set(['b', 'a']);
   expect(shown({ decisions: [set] })).toEqual({ decisions: [['a', 'b']] });
   expect(shown({ decisions: set })).toEqual({ decisions: ['b', 'a'] });
+});
+
+test('a message keeps a pattern and the class of an error', () => {
+  const [pattern, error] = restored(stored([/a/gi, new RangeError('far')]), builtins) as unknown[];
+  expect(pattern).toEqual(/a/gi);
+  expect(error).toBeInstanceOf(RangeError);
+});
+
+test('a message refuses what Node does not clone', () => {
+  const values: object[] = [new URL('http://a'), new URLSearchParams('a=1'), new WeakSet()];
+  if ('Temporal' in globalThis) values.push(Temporal.Instant.fromEpochMilliseconds(0));
+  for (const value of values) expect(() => stored({ value })).toThrow(/^a \S+ /);
 });

@@ -1,7 +1,7 @@
 /** Ends a run that has reached a limit of Schism, before any invariant can blame a program. */
 import { ModuleError, NotSimulatedError } from '../../engine/index.ts';
 import type { Executable, End, Process } from '../machine/index.ts';
-import { withOffer } from '../node/index.ts';
+import { UNOBSERVABLE, withOffer } from '../node/index.ts';
 import { CLIENT } from '../../scenario/index.ts';
 
 /** These errors in a stand-in are bugs in Schism. Other exits, as on a full disk, are realistic. */
@@ -60,6 +60,7 @@ export function checkSimulated(state: Observed, end: End | null, node: string): 
   if (typeof shown['clientError'] === 'string') {
     throw new ModuleError(node, 'the client', shown['clientError']);
   }
+  if (UNOBSERVABLE in shown) throw new ModuleError(node, 'observe', shown[UNOBSERVABLE]);
   if (life.isUserCode) return;
   const { notSimulated, inconclusive, schemaError } = shown;
   // PGlite applies its schema only in a run, but an error in it is a mistake in the scenario.

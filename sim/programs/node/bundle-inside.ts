@@ -1,9 +1,7 @@
 /** Bundles the code of `inside/`, so that it can be evaluated in the realm. */
-import { execFileSync } from 'node:child_process';
-import { createRequire } from 'node:module';
-import { pathToFileURL } from 'node:url';
 import { BUILDER_URL, buildInside, pathOf, type Built } from './build-inside.ts';
 import { cached, recall, store } from './code/bundle-cache.ts';
+import { buildInChild } from './code/child-build.ts';
 import type { Insertions } from './coverage/insertions.ts';
 
 /** CommonJS source, and the file name that its stack frames show. */
@@ -30,23 +28,12 @@ export async function bundleInside(): Promise<InsideBundle> {
   return joined(await Promise.all(codes));
 }
 
-/** esbuild's synchronous calls take no plugins, so a child process fills an empty cache. */
 export function bundleInsideNow(): InsideBundle {
   const known = NAMES.map((name) => recall(pathOf(name)));
   if (known.every((code) => typeof code === 'string')) return joined(known);
   const began = Date.now();
-  const script = `const { buildInside } = await import(${JSON.stringify(BUILDER_URL)});
-    console.log(JSON.stringify(await Promise.all(${JSON.stringify(NAMES)}.map(buildInside))));`;
-  const typeScript = BUILDER_URL.endsWith('.ts')
-    ? ['--import', pathToFileURL(createRequire(BUILDER_URL).resolve('tsx')).href]
-    : [];
-  const printed = execFileSync(process.execPath, [...typeScript, '--input-type=module'], {
-    input: script,
-    encoding: 'utf8',
-    maxBuffer: Infinity,
-    env: { ...process.env, NODE_OPTIONS: '' },
-  });
-  const built = JSON.parse(printed) as Built[];
+  const calls = NAMES.map((name) => [name]);
+  const built = buildInChild(BUILDER_URL, 'buildInside', calls) as Built[];
   for (const [i, name] of NAMES.entries()) store(pathOf(name), built[i] as Built, () => began);
   return joined(built.map(({ value }) => value));
 }

@@ -10,6 +10,9 @@ import type { TakeStep } from './bridge.ts';
 /** @public The realm's bundle takes it from here, so that the host learns of a failed check. */
 export { ensure } from '../../engine/simulator-bug.ts';
 
+/** @public Node's own function, which the realm's global of that name hides. */
+export const cloneOnHost: typeof structuredClone = globalThis.structuredClone;
+
 /** Learns what a program does, while its caller is on the stack. */
 interface Tracer {
   readonly onStart: () => void;
@@ -48,6 +51,8 @@ interface Runtime {
   takeStep: TakeStep | null;
   /** Prototypes, classes and modules on which each program's changes are isolated. */
   sharedObjects: WeakSet<object>;
+  /** Schism's proxies around data that `structuredClone` accepts on Node. */
+  readonly ownProxies: WeakSet<object>;
   watch: (module: unknown) => void;
   claimGlobals: (it: Running) => void;
   asKeeper: (keeper: Running, work: () => void) => void;
@@ -85,6 +90,7 @@ export const runtime: Runtime = {
   },
   takeStep: null,
   sharedObjects: new WeakSet(),
+  ownProxies: new WeakSet(),
   watch: () => {},
   claimGlobals: () => {},
   asKeeper: (_keeper, work) => work(),
@@ -105,6 +111,13 @@ export function running(): Running {
   const { current } = runtime;
   if (current === null) throw new Error('no program is running');
   return current;
+}
+
+/** Like `new Proxy`, but a program can clone the result. */
+export function cloneableProxy<Data extends object>(data: Data, handler: ProxyHandler<Data>): Data {
+  const proxy = new Proxy(data, handler);
+  runtime.ownProxies.add(proxy);
+  return proxy;
 }
 
 /** Runs simulator code in the middle of a tick, with Node's modules unpatched. */

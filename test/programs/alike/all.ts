@@ -2,6 +2,7 @@
 import { addresses } from './addresses.ts';
 import type { Cases } from './case.ts';
 import { clients } from './clients.ts';
+import { clones } from './clones.ts';
 import { http2Cases } from './http2.ts';
 import { keys } from './keys.ts';
 import { language } from './language.ts';
@@ -27,5 +28,6 @@ export const cases: Cases = {
   ...loop,
   ...tlsCases,
   ...values,
+  ...clones,
   ...processCases,
 };

@@ -50,7 +50,7 @@ export const optionsIn = (root: string) =>
     target: 'node26',
     logLevel: 'silent',
     // Resolve a package's files as Node does, ignoring the variants for bundlers.
-    conditions: ['node'],
+    conditions: ['node', 'module-sync'],
     ignoreAnnotations: true,
   }) satisfies BuildOptions;
 

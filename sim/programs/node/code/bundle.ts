@@ -1,5 +1,5 @@
 /** Bundles several files into one: those with top-level await, and the stand-ins. */
-import { build, type BuildOptions, type Loader, type Plugin } from 'esbuild';
+import { build, type BuildOptions, type ImportKind, type Loader, type Plugin } from 'esbuild';
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { errorsOf, optionsIn, refusalOf, toRun, withInterop, type Text } from './build.ts';
@@ -17,21 +17,33 @@ export function bundleWhole(file: string, folders: Folders): Promise<Bundled> {
   return bundle(folders, { entryPoints: [file], format: 'cjs', external: ['*.node'] });
 }
 
+/** The imports of each file that lead to a top-level await, by their names in the graph. */
+export type WaitingImports = Readonly<Record<string, readonly string[]>>;
+
+const LOADER_METHODS: Partial<Record<ImportKind, string>> = {
+  'dynamic-import': 'import',
+  'import-statement': 'importStatement',
+};
+
+export const BUNDLER_URL: string = import.meta.url;
+
 /**
- * Bundles the files for which `isInside` holds, as the body of a function that returns a promise.
+ * Bundles a file and the imports that wait, as the body of a function that returns a promise. When
+ * that has resolved, `module.exports` holds the exports of the file, if it `isImported`.
  */
 export async function bundleWaiting(
   file: string,
   folders: Folders,
-  isInside: (name: string, importer: string) => boolean,
+  waiting: WaitingImports,
+  isImported = false,
 ): Promise<Text> {
   const others: Plugin = {
     name: 'others',
     setup({ onResolve, onLoad }) {
       onResolve({ filter: /.*/ }, ({ path: name, importer, kind }) => {
-        const how = kind === 'dynamic-import' ? 'import' : 'require';
-        if (name === file || isInside(how === 'import' ? `import:${name}` : name, importer))
-          return null;
+        const listed = kind === 'dynamic-import' ? `import:${name}` : name;
+        if (name === file || waiting[importer]?.includes(listed) === true) return null;
+        const how = LOADER_METHODS[kind] ?? 'require';
         const place = JSON.stringify(placeOf(importer, folders));
         return { path: `at(${place}).${how}(${JSON.stringify(name)})`, namespace: 'other' };
       });
@@ -40,7 +52,10 @@ export async function bundleWaiting(
       }));
     },
   };
-  const stdin = { contents: `import ${JSON.stringify(file)};`, resolveDir: folders[0] };
+  const contents = isImported
+    ? `import * as all from ${JSON.stringify(file)}; __loader.module.exports = all;`
+    : `import ${JSON.stringify(file)};`;
+  const stdin = { contents, resolveDir: folders[0] };
   const { inputs: _inputs, ...text } = await bundle(folders, {
     stdin,
     format: 'esm',

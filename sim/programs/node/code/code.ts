@@ -13,7 +13,8 @@ import type { Realm } from '../realm.ts';
 import { asHost } from '../runtime.ts';
 import { BundleError } from '../../machine/index.ts';
 import { observePath, withHiddenImports, type Text } from './build.ts';
-import { bundleWaiting, bundleWhole } from './bundle.ts';
+import { BUNDLER_URL, bundleWaiting, bundleWhole, type WaitingImports } from './bundle.ts';
+import { buildInChild } from './child-build.ts';
 import { foldersFor, type Command } from './command.ts';
 import { convert, convertCached, redeclaresParameter } from './convert.ts';
 import { graphOf, importedPath, withDependents, type Listed } from './graph.ts';
@@ -85,6 +86,10 @@ export class Code implements Sources {
   get main(): Source {
     return this.sourceAt(this.file);
   }
+  /** Whether the code of `main` returns a promise because of a top-level await. */
+  get waits(): boolean {
+    return this.waiting.has(this.file);
+  }
   /** Each preload, and whether its code returns a promise because of a top-level await. */
   get preloads(): (readonly [Source, boolean])[] {
     return this.preloaded.map((path) => [this.sourceAt(path), this.waiting.has(path)]);
@@ -135,9 +140,11 @@ export class Code implements Sources {
   }
 
   prepareNow(external: readonly string[]): void {
-    const [waiting] = this.discover(this.file, external);
-    if (waiting !== undefined) {
-      throw new BundleError(`${waiting} has a top-level await: move it into a function`);
+    const { file, folders } = this;
+    this.waiting = withDependents(this.discover(file, external), this.edges);
+    if (this.waits) {
+      const given = [file, folders, this.importsOf(this.waiting), true];
+      this.texts.set(file, buildInChild(BUNDLER_URL, 'bundleWaiting', [given])[0] as Text);
     }
     this.compileOwn();
   }
@@ -163,9 +170,7 @@ export class Code implements Sources {
     const waiting = entries.flatMap((entry) => this.discover(entry, starts));
     const inside = withDependents(waiting, this.edges);
     for (const entry of entries.filter((one) => inside.has(one))) {
-      const isInside = (name: string, from: string) =>
-        inside.has(listed.get(from)?.imports.get(name) ?? '');
-      texts.set(entry, await bundleWaiting(entry, folders, isInside));
+      texts.set(entry, await bundleWaiting(entry, folders, this.importsOf(inside)));
     }
     const value = {
       isClient: this.isClient,
@@ -178,6 +183,14 @@ export class Code implements Sources {
       listed: [...listed].map(([path, one]) => [path, one.isModern, [...one.imports]] as const),
     };
     return { value, files: listInputs([...listed.keys(), ...bundled], folders[0]) };
+  }
+  /** The imports by which these files refer to each other. */
+  private importsOf(files: ReadonlySet<string>): WaitingImports {
+    const namesIn = (path: string) =>
+      [...(this.listed.get(path)?.imports ?? [])].flatMap(([name, to]) =>
+        files.has(to) ? [name] : [],
+      );
+    return Object.fromEntries([...files].map((path) => [path, namesIn(path)]));
   }
   private get edges(): (readonly [importer: string, imported: string])[] {
     return [...this.listed].flatMap(([path, { imports }]) =>

@@ -2,12 +2,12 @@
 import type { Plain } from '../../../engine/index.ts';
 import { DOOR, type Door } from '../door.ts';
 import { BRIDGE, type Bridge } from '../bridge.ts';
-import { plain } from '../plain.ts';
+import { observed, plain } from '../plain.ts';
 import { asHost, running, runtime } from '../runtime.ts';
 
 const door: Door = {
   observe(view) {
-    running().observe(plain(view, 'observed') as Readonly<Record<string, Plain>>);
+    running().observe(observed(view));
   },
   nowMs: () => running().trueNow(),
   isRemoved(id) {

@@ -1,7 +1,7 @@
 /** Creates the state that each program has for itself: its `process`, modules and HTTP agents. */
 import { EventEmitter } from 'node:events';
 import { Readable, Writable } from 'node:stream';
-import { running } from '../runtime.ts';
+import { cloneableProxy, running } from '../runtime.ts';
 import { advise } from './refusal.ts';
 import type { Builtins, OwnProcess, Running } from './running.ts';
 import { coded, expectInteger } from './wrong-argument.ts';
@@ -50,7 +50,7 @@ export function createBuiltins(it: Running): Builtins {
   let exitCode: unknown;
   const process: OwnProcess = {
     emit: (event, ...given) => events.emit(event, ...given),
-    env: new Proxy({ ...startOptions.env }, asText),
+    env: cloneableProxy({ ...startOptions.env }, asText),
     argv: ['/usr/bin/node', startOptions.file, ...startOptions.args],
     execArgv: [],
     get exitCode() {

@@ -1,21 +1,34 @@
 /**
  * `Date` on the program's simulated wall clock. It uses UTC, so that the host's zone has no effect.
  */
+import { types } from 'node:util';
 import { runtime } from '../runtime.ts';
 
 const RealDate = Date;
 const { parse: realParse, UTC } = RealDate;
-/** Strings with an explicit time zone, and date-only strings, which are UTC by definition. */
-const ZONED = /(?:Z|GMT|UTC|[+-]\d{2}:?\d{2}|\b[ECMP][SD]T)(?:\s*\([^)]*\))?\s*$/i;
-const DATE_ALONE = /^\s*[+-]?\d{4,6}(?:-\d{2}){0,2}\s*$/;
+const ISO_DATE = /^(?:[+-]\d\d)?\d{4}(?:-\d\d){0,2}$/;
+const ISO_TIME = /^(?:[+-]\d\d)?\d{4}(?:-\d\d){0,2}T/i;
+/** V8 ignores words before the first number, and what is in parentheses. */
+const COMMENT = /\([^)]*\)?/g;
+const ZONE_NAME = /\d.*(?<![a-z])(?:Z|UTC?|GMT|[ECMP][SD]T)(?![a-z])/is;
+/** Only a sign after a time begins an offset, and not the dash in a date such as 01-15-2026. */
+const OFFSET = /\d:(?:\d\d?(?:\.\d+)?(?:\s*[AP]M)?-|.*(?:\+|[\s,]-))/is;
 
-function parse(text: unknown): number {
-  const value = String(text);
-  if (ZONED.test(value) || DATE_ALONE.test(value)) return realParse(value);
-  const zoned = realParse(
-    /^\s*[+-]?\d{4,6}-\d{2}-\d{2}T/.test(value) ? `${value}Z` : `${value} UTC`,
-  );
-  return Number.isNaN(zoned) ? realParse(value) : zoned;
+/** V8 would read a string without a time zone in that of the host. */
+function parse(given: unknown): number {
+  const value = String(given);
+  const asGiven = realParse(value);
+  const text = value.replaceAll(COMMENT, ' ');
+  // A date alone is UTC by definition.
+  if (Number.isNaN(asGiven) || ISO_DATE.test(value)) return asGiven;
+  if (ZONE_NAME.test(text) || OFFSET.test(text)) return asGiven;
+  return realParse(ISO_TIME.test(text) ? `${text}Z` : `${text} UTC`);
+}
+
+/** The constructor also parses an object that converts to a string, such as an array. */
+function isText(value: unknown): boolean {
+  if (typeof value !== 'object' || types.isDate(value)) return typeof value === 'string';
+  return typeof ((value as unknown as number) + 0) === 'string';
 }
 
 /** Converts constructor arguments to those that give the real `Date` the same instant. */
@@ -24,7 +37,7 @@ function realArguments(given: readonly unknown[]): unknown[] {
     return runtime.current === null ? [] : [Math.floor(runtime.current.now())];
   if (given.length > 1) return [(UTC as (...parts: unknown[]) => number)(...given)];
   const [only] = given;
-  return [typeof only === 'string' ? parse(only) : only];
+  return [isText(only) ? parse(only) : only];
 }
 
 function SimulatedDate(this: unknown, ...given: unknown[]): unknown {
@@ -47,6 +60,10 @@ function useUniversalTime(): void {
   define('getTimezoneOffset', () => 0);
   define('getYear', function (this: Date) {
     return this.getUTCFullYear() - 1900;
+  });
+  define('setYear', function (this: Date, given: unknown) {
+    const year = Math.trunc(Number(given));
+    return this.setUTCFullYear(year >= 0 && year <= 99 ? 1900 + year : year);
   });
   const { toISOString, toUTCString } = RealDate.prototype;
   const isInvalid = (date: Date) => Number.isNaN(date.getTime());

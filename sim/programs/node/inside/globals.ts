@@ -13,7 +13,7 @@ import { performance, performanceClasses } from './performance.ts';
 import { simulatedProcess } from './process.ts';
 import { refusal, refusing } from './refusal.ts';
 import type { Running } from './running.ts';
-import { structuredClone } from './structured-clone.ts';
+import { markAsUncloneable, structuredClone } from './structured-clone.ts';
 import { clearImmediate, clearTimeout, setImmediate, setInterval, setTimeout } from './timers.ts';
 import { expectFunction } from './wrong-argument.ts';
 
@@ -22,12 +22,16 @@ class KeptRef<Kind> {
   readonly #value: Kind;
   constructor(value: Kind) {
     this.#value = value;
+    markAsUncloneable(this);
   }
   deref(): Kind {
     return this.#value;
   }
 }
 class SilentRegistry {
+  constructor() {
+    markAsUncloneable(this);
+  }
   register(): void {}
   unregister(): boolean {
     return false;

@@ -17,6 +17,7 @@ export { getCallSites, getStackWriter, recognizeHostValues, setStackWriter } fro
 export { patchChannels } from './modules/diagnostics.ts';
 export { claimGlobals, globalObject, globals, exposeLazyGlobals } from './globals.ts';
 export { Instance } from './instance.ts';
+export { itemsToLocaleString } from './locale.ts';
 export { evaluate, load } from './loader.ts';
 export { find, simulatedNames } from './modules/index.ts';
 export { receiveDatagram } from './modules/dgram.ts';
@@ -29,6 +30,6 @@ export { runClient } from './phases/client.ts';
 export { pollHealth } from './phases/health.ts';
 export { runReplica } from './phases/replica.ts';
 export { ask } from './phases/questions.ts';
+export { atomicsWait, refusedOfUrl, refusedUtilities } from './modules/refused.ts';
 export { deprecate } from './modules/deprecated.ts';
-export { refusedUtilities } from './modules/refused.ts';
 export { CryptoKey, toCryptoKey } from './crypto/subtle.ts';

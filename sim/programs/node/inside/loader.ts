@@ -34,6 +34,8 @@ export class Loader {
   private readonly isOfPackage: boolean;
   /** All processes share its module. */
   private readonly isShared: boolean;
+  /** It is an ES module, whose import statements have become calls of `require`. */
+  isConverted = false;
   readonly module: Module;
   readonly require: {
     (name: string): unknown;
@@ -46,11 +48,12 @@ export class Loader {
     this.place = place;
     this.isOfPackage = place.includes('/node_modules/');
     this.isShared = it === it.startOptions.shared?.keeper;
-    const usual = (name: string) => this.load(name);
+    const usual = (name: string) =>
+      this.isConverted ? this.load(name) : required(this.load(name));
     const module = createModule(place, parent, usual);
     this.module = module;
     const require = (name: string) =>
-      module.require === usual ? this.load(name) : module.require(name);
+      module.require === usual ? usual(name) : module.require(name);
     const resolve = (name: string, { paths = [] }: { readonly paths?: string[] } = {}): string => {
       if (builtin(name) !== undefined) return name;
       const { shared } = running().startOptions;
@@ -65,6 +68,9 @@ export class Loader {
     require.extensions = extensions;
     require.main = it.own.main;
     this.require = require;
+  }
+  importStatement(name: string): unknown {
+    return this.load(name);
   }
   import(given: unknown): unknown {
     return this.load(String(given), 'import:');
@@ -146,6 +152,12 @@ export class Loader {
     const error = new Error(`Cannot find module '${name}'\nRequire stack:\n- ${this.place}`);
     throw Object.assign(error, { code, requireStack: [this.place] });
   }
+}
+
+/** An ES module may say what `require` returns for it, with an export of this name. */
+function required(exports: unknown): unknown {
+  const isChosen = namespaces.has(exports as object) && 'module.exports' in (exports as object);
+  return isChosen ? Reflect.get(exports as object, 'module.exports') : exports;
 }
 
 const resolveAt = (name: string, place: string): Source | null =>
@@ -260,6 +272,7 @@ export function evaluate(source: Source, parent: Module | string | null): unknow
   own.files.set(source, module);
   if (!source.isModern) own.cache[place] = module;
   const compiled = source.compiled();
+  loader.isConverted = source.isModern;
   own.isStrict &&= source.isModern;
   const result = compiled(module.exports, require, module, place, posix.dirname(place), loader);
   module.loaded = true;

@@ -50,6 +50,12 @@ export function patchHost(
   for (const [name, refuse] of Object.entries(inside.refusedUtilities)) {
     swap(util, name, refuse as Work);
   }
+  swap(URL, 'createObjectURL', inside.refusedOfUrl['createObjectURL'] as Work);
+  wrap(Atomics, 'wait', inside.atomicsWait);
+  const typedArrays = Object.getPrototypeOf(Uint8Array.prototype) as object;
+  swap(typedArrays, 'toLocaleString', function (...given) {
+    return inside.itemsToLocaleString(this, given);
+  });
   swap(KeyObject.prototype, 'toCryptoKey', function (...given) {
     return inside.toCryptoKey(this as KeyObject, ...(given as [never, never, never]));
   });

@@ -12,6 +12,7 @@ import url from 'node:url';
 import util from 'node:util';
 import v8 from 'node:v8';
 import vm, { type Context } from 'node:vm';
+import { runtime } from '../runtime.ts';
 import { wrap } from './swap.ts';
 
 const KINDS = '[Object, Array, Map, Set, Date, RegExp].map((kind) => kind.prototype)';
@@ -76,10 +77,46 @@ export function patchValues(context: Context): void {
     }
   }
   patchMessages();
-  // Memory that is left over from the host would differ from run to run.
-  for (const name of ['allocUnsafe', 'allocUnsafeSlow']) {
-    wrap(Buffer, name, (real) => (size) => Uint8Array.prototype.fill.call(real(size), 0));
+  patchBuffers();
+  for (const name of ['validFromDate', 'validToDate']) {
+    const { prototype } = crypto.X509Certificate;
+    const before = Object.getOwnPropertyDescriptor(prototype, name);
+    Object.defineProperty(prototype, name, {
+      get(this: unknown): unknown {
+        const date = before?.get?.call(this) as Date;
+        return runtime.current === null ? date : adopt(new Date(date.getTime()));
+      },
+    });
   }
+}
+
+/** Memory that is left over from the host would differ from run to run. */
+function patchBuffers(): void {
+  wrap(Buffer, 'allocUnsafeSlow', (real) => (size) => zeroed(real(size)));
+  wrap(Buffer, 'allocUnsafe', (real) => (size) => unpooled(zeroed(real(size))));
+  for (const name of ['from', 'concat', 'copyBytesFrom']) {
+    wrap(Buffer, name, (real) => (...given) => {
+      const made = real(...given) as Buffer;
+      return util.types.isAnyArrayBuffer(given[0]) ? made : unpooled(made);
+    });
+  }
+}
+
+const zeroed = (bytes: unknown) => Uint8Array.prototype.fill.call(bytes, 0) as Buffer;
+
+const MARGIN = 8;
+const bufferAt = Buffer.from.bind(Buffer);
+
+/**
+ * Node cuts small buffers from a pool that the host uses too. The copy also lies inside a larger
+ * `buffer`, so that code which forgets `byteOffset` is as wrong as it is on Node.
+ */
+function unpooled(bytes: Buffer): Buffer {
+  const { length } = bytes;
+  if (length === 0 || length >= Buffer.poolSize / 2) return bytes;
+  const own = bufferAt(new ArrayBuffer(length + 2 * MARGIN), MARGIN, length);
+  own.set(bytes);
+  return own;
 }
 
 /** The getters of `headers` and `trailers` cannot be replaced, but they keep their first result. */

@@ -7,7 +7,7 @@ import Module from 'node:module';
 import { inspect } from 'node:util';
 import { isMainThread, threadId } from 'node:worker_threads';
 import { DOOR, type Door } from '../door.ts';
-import { plain } from '../plain.ts';
+import { observed, plain } from '../plain.ts';
 import { compiled, imported } from './ask-host.ts';
 import { EXIT, FIRST_PROCESS, OBSERVED, OWN_MODULE, SWALLOWED, WORKER_ERROR } from './names.ts';
 import type { Exit } from './names.ts';
@@ -25,7 +25,7 @@ let operations = 0;
 const nameOf = (id: number) => `${process.pid}.${threadId}.${id}`;
 
 const door: Door = {
-  observe: (view) => report({ [OBSERVED]: plain(view, 'observed') }),
+  observe: (view) => report({ [OBSERVED]: observed(view) }),
   nowMs: () => Number(readFileSync('/proc/schism_now_ms', 'utf8')),
   begin(input) {
     report({ operation: nameOf(++operations), input: plain(input, 'the operation') });

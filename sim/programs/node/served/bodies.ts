@@ -1,4 +1,5 @@
 /** Gives a program a proxy of a request's body, which tells the fields that it reads. */
+import { cloneableProxy } from '../runtime.ts';
 import { IncomingMessage } from 'node:http';
 import { types } from 'node:util';
 
@@ -25,7 +26,7 @@ export function watchBody(watcher: Watcher): () => void {
     };
     const proxy =
       proxies.get(value) ??
-      new Proxy(value, {
+      cloneableProxy(value, {
         get(target, key) {
           const found: unknown = Reflect.get(target, key);
           const isFree = note(target, key) && Object.isExtensible(target);

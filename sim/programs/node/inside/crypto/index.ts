@@ -1,11 +1,13 @@
 /** node:crypto, with randomness from the node's seed. Thread-pool work takes simulated time. */
 import crypto from 'node:crypto';
 import { promisify } from 'node:util';
+import { shapedLike } from '../../patches/swap.ts';
 import { running } from '../../runtime.ts';
 import { afterWork, cost, promisedWork } from '../modules/thread-pool.ts';
 import { refusing } from '../refusal.ts';
 import { expectFunction, expectType, outOfRange } from '../wrong-argument.ts';
-import { createECDH, drawPrivateKey, sign, unseeded, type KeyOptions } from './keys.ts';
+import { createDiffieHellman, createECDH, getDiffieHellman } from './keys.ts';
+import { drawPrivateKey, sign, unseeded, type KeyOptions } from './keys.ts';
 import { publicEncrypt, seededBytes } from './padding.ts';
 import { subtle } from './subtle.ts';
 
@@ -138,6 +140,7 @@ const generateKeySync: Work = (...given) => {
 
 /** Node's own Sign object, except that the final signature is deterministic. */
 function createSign(hash: string): crypto.Sign {
+  running().own.hasUsedKey = true;
   const signer = crypto.createSign(hash);
   const parts: Buffer[] = [];
   return Object.assign(signer, {
@@ -161,6 +164,19 @@ function createSign(hash: string): crypto.Sign {
   });
 }
 
+/** One of Node's classes, whose objects come from the function that seeds them. */
+function seededClass(name: string, create: (...given: never[]) => object): Work {
+  const Seeded = shapedLike(real[name] as Work, function (...given) {
+    const made = create(...(given as never[]));
+    // A subclass has put its prototype on `this`.
+    const isConstructed = this instanceof Seeded;
+    return isConstructed
+      ? (Object.setPrototypeOf(made, Object.getPrototypeOf(this) as object) as object)
+      : made;
+  });
+  return Seeded;
+}
+
 export class Crypto {
   readonly getRandomValues = getRandomValues;
   readonly randomUUID = randomUUID;
@@ -180,12 +196,20 @@ export const cryptoModule: Record<string, unknown> = {
   prng: withOptionalCallback(randomBytes, 1),
   rng: withOptionalCallback(randomBytes, 1),
   fips: 0,
+  getFips: () => 0,
   ...refusing('crypto', 'setEngine setFips', 'it would change the real process'),
   randomInt: withOptionalCallback(randomInt, 2),
   randomFillSync: fill,
   randomFill: withCallback(fill as Work),
   createSign,
+  Sign: seededClass('Sign', createSign),
   createECDH,
+  ECDH: seededClass('ECDH', createECDH),
+  createDiffieHellman,
+  DiffieHellman: seededClass('DiffieHellman', createDiffieHellman),
+  createDiffieHellmanGroup: getDiffieHellman,
+  getDiffieHellman,
+  DiffieHellmanGroup: seededClass('DiffieHellmanGroup', getDiffieHellman),
   publicEncrypt,
   generateKey: withCallback(generateKeySync),
   generateKeySync,
@@ -215,7 +239,7 @@ for (const name of ['getHashes', 'getCiphers', 'getCurves', 'getCipherInfo']) {
 
 /** Only the holder of a key can make their results, so a Byzantine node must not reuse those. */
 const KEYED = [
-  [cryptoModule, ['createHmac', 'createMac', 'createSign', 'sign']],
+  [cryptoModule, ['createHmac', 'createMac', 'sign']],
   [cryptoModule, ['createCipheriv', 'privateEncrypt']],
   [subtle, ['sign', 'encrypt']],
 ] as const;

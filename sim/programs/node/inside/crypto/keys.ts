@@ -139,6 +139,31 @@ export function createECDH(curve: string): crypto.ECDH {
   return Object.assign(exchange, { generateKeys });
 }
 
+/** Node's own object, except that `generateKeys` takes the secret from the seed. */
+export function createDiffieHellman(...given: unknown[]): crypto.DiffieHellman {
+  const exchange = crypto.createDiffieHellman(...(given as [Buffer]));
+  if (typeof given[0] === 'number') throw unseeded('a new prime for Diffie-Hellman');
+  const { prototype } = crypto.DiffieHellman;
+  let hasSecret = false;
+  return Object.assign(exchange, {
+    setPrivateKey(...key: [Buffer]) {
+      hasSecret = true;
+      return prototype.setPrivateKey.apply(exchange, key as never);
+    },
+    generateKeys(...how: [crypto.BinaryToTextEncoding]) {
+      if (!hasSecret)
+        exchange.setPrivateKey(seededBytes(Math.min(32, exchange.getPrime().length - 1)));
+      return prototype.generateKeys.apply(exchange, how);
+    },
+  });
+}
+
+/** A group takes no secret, so this is an ordinary exchange with the group's numbers. */
+export function getDiffieHellman(name: string): crypto.DiffieHellman {
+  const group = crypto.getDiffieHellman(name);
+  return createDiffieHellman(group.getPrime(), group.getGenerator());
+}
+
 /** crypto.sign. ECDSA is implemented here, because each signature needs a random nonce. */
 export function sign(hash: string | null | undefined, data: Buffer, given: unknown): Buffer {
   // Node validates the arguments. Its signature is the result unless it is random.

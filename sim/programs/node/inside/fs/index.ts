@@ -42,9 +42,10 @@ const calls = { ...contentCalls, ...nameCalls, ...attributeCalls, ...copyCalls, 
 /** Copies Node's members. Each function throws "not simulated" unless it is replaced below. */
 function refusing(real: object, prefix: string): Record<string, unknown> {
   const members = Object.entries(real).map(([name, value]: [string, unknown]) => {
-    const refuse = () => {
+    // Not an arrow function, because some members are classes.
+    function refuse(): never {
       throw quietRefusal(`${prefix}.${name} is not simulated`);
-    };
+    }
     return [name, typeof value === 'function' ? refuse : value];
   });
   return Object.fromEntries(members) as Record<string, unknown>;

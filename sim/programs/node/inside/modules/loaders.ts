@@ -4,6 +4,7 @@ import vm from 'node:vm';
 import { running, runtime } from '../../runtime.ts';
 import { Loader } from '../loader.ts';
 import { extensions, registerHooks } from '../loader-hooks.ts';
+import { setPrimitiveDefaults } from '../locale.ts';
 import { installMath } from '../math/index.ts';
 import { lookupPaths, MODULE_CACHE, ModuleClass } from '../module-cache.ts';
 import { advise, refusing } from '../refusal.ts';
@@ -75,6 +76,9 @@ function createContext(sandbox: Sandbox = {}, options?: object): Sandbox {
   running().own.contexts.push(made);
   vm.runInContext(`Math.random = ${MARK}`, made);
   installMath(made);
+  const primitives =
+    '({ BigInt: 0n.constructor, Number: (0).constructor, String: "".constructor })';
+  setPrimitiveDefaults(vm.runInContext(primitives, made) as typeof globalThis);
   for (const [name, value] of Object.entries({ Date, Intl, ...(hasTemporal && { Temporal }) })) {
     if (name in made) continue;
     Object.defineProperty(made, name, { value, writable: true, configurable: true });

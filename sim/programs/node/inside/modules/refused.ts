@@ -5,6 +5,7 @@
 import { BroadcastChannel } from '../web/broadcast-channel.ts';
 import { MessageChannel, MessagePort } from '../web/message-channel.ts';
 import { refusal, refusing } from '../refusal.ts';
+import { markAsUncloneable } from '../structured-clone.ts';
 import { refusals, USE_REAL_NODE } from './refusals.ts';
 
 /** `navigator.locks` */
@@ -15,6 +16,21 @@ export const refusedUtilities: Readonly<Record<string, unknown>> = {
   ...refusing('util', 'debounce throttle', 'it reads the real clock'),
   ...refusing('util', 'setTraceSigInt', 'it changes the real process'),
 };
+
+export const refusedOfUrl = refusing(
+  'URL',
+  'createObjectURL',
+  `pass the Blob itself, or ${USE_REAL_NODE}`,
+);
+
+/** `Atomics.wait`, given Node's own. A call that returns at once needs no time to pass. */
+export const atomicsWait =
+  (real: (...given: unknown[]) => unknown) =>
+  (cells: unknown, index: unknown, value: unknown, timeout?: unknown): unknown => {
+    const result = real(cells, index, value, 0);
+    if (result === 'not-equal' || Number(timeout) <= 0) return result;
+    throw refusal(`Atomics.wait is not simulated: use a timer, or ${USE_REAL_NODE}`);
+  };
 
 /** The values that these modules have in a process that has started no workers. */
 const idleValues: Readonly<Record<string, unknown>> = {
@@ -41,7 +57,7 @@ const idleValues: Readonly<Record<string, unknown>> = {
   locks,
   isSea: () => false,
   url: () => undefined,
-  markAsUncloneable: () => {},
+  markAsUncloneable,
   markAsUntransferable: () => {},
 };
 

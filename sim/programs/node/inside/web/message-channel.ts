@@ -21,8 +21,14 @@ export class MessagePort extends EventTarget {
     if (handler !== null) this.addEventListener('message', handler);
     this.start();
   }
-  postMessage(data: unknown): void {
-    const copy = structuredClone(data);
+  get [Symbol.toStringTag](): string {
+    return 'MessagePort';
+  }
+  postMessage(data: unknown, moved?: readonly object[] | { readonly transfer?: object[] }): void {
+    const copy = structuredClone(
+      data,
+      moved && Symbol.iterator in moved ? { transfer: moved } : moved,
+    );
     setImmediate(() => {
       this.other?.dispatchEvent(Object.assign(new Event('message'), { data: copy }));
     });

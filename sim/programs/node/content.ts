@@ -1,0 +1,82 @@
+/**
+ * What an object holds outside its enumerable fields. A copy of those fields alone would make
+ * different values equal, so programs and classes convert or refuse such an object.
+ */
+import { types } from 'node:util';
+import { Script } from 'node:vm';
+
+export class UncopyableError extends TypeError {}
+
+/** The data that stands for an object, or the object itself if its fields are its data. */
+export function contentOf(value: object): unknown {
+  if (types.isPromise(value)) throw new UncopyableError('a promise is not data: await it');
+  if ('next' in value && (Symbol.iterator in value || Symbol.asyncIterator in value)) {
+    throw new UncopyableError('an iterator is not data: spread it into an array');
+  }
+  const { toJSON } = value as { readonly toJSON?: unknown };
+  if (typeof toJSON === 'function') return toJSON.call(value);
+  if (types.isNativeError(value)) return errorFields(value);
+  if (types.isRegExp(value)) return String(value);
+  return types.isBoxedPrimitive(value) ? value.valueOf() : value;
+}
+
+export function errorFields(error: Error): object {
+  return Object.assign({ name: error.name, message: error.message }, error);
+}
+
+/**
+ * Throws if a copy of these `count` fields would lack the content of their object. Private fields
+ * may accompany public ones, unless the copy `isCompared` as a whole.
+ */
+export function expectContentInFields(value: object, count: number, isCompared: boolean): void {
+  if (count > 0 && !isCompared) return;
+  const { constructor: Class } = value;
+  if (typeof Class === 'function' && hasPrivateFields(Class)) {
+    throw new UncopyableError(`a ${Class.name} has private fields: copy them, or add toJSON`);
+  }
+  if (count > 0 || !hidesContent(value)) return;
+  const name = (Reflect.get(value, Symbol.toStringTag) as string | undefined) ?? Class?.name;
+  throw new UncopyableError(`a ${name} has no fields to copy: convert it to plain data`);
+}
+
+/** For an object without fields: whether it is more than an empty record or a marker. */
+function hidesContent(value: object): boolean {
+  const prototypes: object[] = [];
+  for (let one = Reflect.getPrototypeOf(value); one !== null; one = Reflect.getPrototypeOf(one)) {
+    prototypes.push(one);
+  }
+  // The last is `Object.prototype`, of whichever realm.
+  prototypes.pop();
+  if (prototypes.length === 0) return false;
+  if (Symbol.toStringTag in value || Reflect.ownKeys(value).length > 0) return true;
+  return types.isBoxedPrimitive(value) || Symbol.iterator in value || prototypes.some(hasGetter);
+}
+
+function hasGetter(prototype: object): boolean {
+  return Object.values(Object.getOwnPropertyDescriptors(prototype)).some((one) => 'get' in one);
+}
+
+/** The second form is what TypeScript makes of the first for older targets. */
+const PRIVATE_FIELD = /this\.#\w+\b(?!\()|PrivateField/g;
+const publicClasses = new WeakSet<object>();
+
+function hasPrivateFields(Class: object): boolean {
+  if (publicClasses.has(Class)) return false;
+  for (let one: unknown = Class; typeof one === 'function'; one = Object.getPrototypeOf(one)) {
+    const text = Function.prototype.toString.call(one);
+    // A syntax error in place of each match does no harm if all are in comments or strings.
+    const broken = text.replaceAll(PRIVATE_FIELD, '@@');
+    if (broken !== text && !compiles(broken)) return true;
+  }
+  publicClasses.add(Class);
+  return false;
+}
+
+function compiles(expression: string): boolean {
+  try {
+    void new Script(`(${expression})`);
+    return true;
+  } catch {
+    return false;
+  }
+}
