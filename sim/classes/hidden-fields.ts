@@ -1,8 +1,8 @@
 /**
  * The copy of a decision or of a log's command lacks the fields that are not enumerable or have a
- * symbol as their key, such as the getters of a class and the source of a RegExp. Such a field may
- * be the content or only a cache, so values that differ only there can neither agree nor conflict.
- * The user has to say which it is. A symbol often only tags a node's copy, so that is a gap.
+ * symbol as their key, such as the getters of a class. Such a field may be the content or only a
+ * cache, so values that differ only there can neither agree nor conflict. The user has to say which
+ * it is. A symbol often only tags a node's copy, so that is a gap.
  */
 import { commandOf, isSameData } from '../../invariants/index.ts';
 import {

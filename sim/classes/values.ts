@@ -91,7 +91,8 @@ function copyFields(value: Fields, old: Plain | undefined, replace: Replace, dep
   let same = 0;
   const names = Object.keys(value);
   const isCompared = replace !== tagged && depth > FIELD_DEPTH;
-  expectContentInFields(value, names.length, isCompared);
+  const mustAgree = replace === decided || replace === logged;
+  expectContentInFields(value, names.length, isCompared, mustAgree);
   for (const name of names) {
     const part: unknown = value[name];
     if (part === undefined || typeof part === 'function' || name === '__proto__') continue;
@@ -103,7 +104,6 @@ function copyFields(value: Fields, old: Plain | undefined, replace: Replace, dep
   }
   const isSame = fields === undefined && before !== undefined && same === oldNames.length;
   if (isSame && replace === logged && hasHiddenFields(before, undefined)) return before;
-  const mustAgree = replace === decided || replace === logged;
   const hidden = mustAgree ? hiddenFieldsIn(value, names.length, shown) : undefined;
   if (isSame && (!mustAgree || hasHiddenFields(before, hidden))) return before;
   const copied = Object.freeze(fields ?? firstFields(before, oldNames, same));

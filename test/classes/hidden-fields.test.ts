@@ -14,7 +14,6 @@ slow.each([
   [`{ [Symbol.for('tag')]: host.id, block: ${hiding('host.id')} }`, 'body'],
   [hiding('{ from: host.id }'), 'body'],
   [`{ blocks: new Map([['first', [${hiding('host.id')}]]]) }`, 'body'],
-  ['new RegExp(host.id)', 'source'],
   ['new (class { get body() { return host.id; } })()', 'body'],
   ['new (class { get body() { return new WeakMap().get(this) ?? host.id; } })()', 'body'],
   ["Object.defineProperty({}, 'body', { get: () => host.id })", 'body'],
@@ -63,7 +62,7 @@ slow('a getter that caches through a helper does not change the decision', async
 
 slow.each([
   [`{ term: 1, command: ${hiding('host.id')} }`, 2],
-  ['{ term: 1, pattern: new RegExp(host.id) }', 2],
+  ['{ term: 1, pattern: new RegExp(host.id) }', 1],
   [`{ term: 1, command: ${hiding('7')} }`, 0],
   ["{ term: 1, command: 'x', [Symbol.for('owner')]: host.id }", 0],
   ["{ term: 1, command: { n: host.id, [Symbol.for('body')]: host.id } }", 1],

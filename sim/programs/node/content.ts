@@ -26,21 +26,27 @@ export function errorFields(error: Error): object {
 
 /**
  * Throws if a copy of these `count` fields would lack the content of their object. Private fields
- * may accompany public ones, unless the copy `isCompared` as a whole.
+ * may accompany public ones, unless the copy `isCompared` as a whole. A caller that `readsHidden`
+ * compares getters and fields that are not enumerable by itself.
  */
-export function expectContentInFields(value: object, count: number, isCompared: boolean): void {
+export function expectContentInFields(
+  value: object,
+  count: number,
+  isCompared: boolean,
+  readsHidden = false,
+): void {
   if (count > 0 && !isCompared) return;
   const { constructor: Class } = value;
   if (typeof Class === 'function' && hasPrivateFields(Class)) {
     throw new UncopyableError(`a ${Class.name} has private fields: copy them, or add toJSON`);
   }
-  if (count > 0 || !hidesContent(value)) return;
+  if (count > 0 || !hidesContent(value, readsHidden)) return;
   const name = (Reflect.get(value, Symbol.toStringTag) as string | undefined) ?? Class?.name;
-  throw new UncopyableError(`a ${name} has no fields to copy: convert it to plain data`);
+  throw new UncopyableError(`a ${name || 'value'} has no fields to copy: convert it to plain data`);
 }
 
 /** For an object without fields: whether it is more than an empty record or a marker. */
-function hidesContent(value: object): boolean {
+function hidesContent(value: object, readsHidden: boolean): boolean {
   const prototypes: object[] = [];
   for (let one = Reflect.getPrototypeOf(value); one !== null; one = Reflect.getPrototypeOf(one)) {
     prototypes.push(one);
@@ -48,8 +54,9 @@ function hidesContent(value: object): boolean {
   // The last is `Object.prototype`, of whichever realm.
   prototypes.pop();
   if (prototypes.length === 0) return false;
-  if (Symbol.toStringTag in value || Reflect.ownKeys(value).length > 0) return true;
-  return types.isBoxedPrimitive(value) || Symbol.iterator in value || prototypes.some(hasGetter);
+  if (Symbol.toStringTag in value || Symbol.iterator in value) return true;
+  if (types.isBoxedPrimitive(value)) return true;
+  return !readsHidden && (Reflect.ownKeys(value).length > 0 || prototypes.some(hasGetter));
 }
 
 function hasGetter(prototype: object): boolean {
