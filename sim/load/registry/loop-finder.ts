@@ -2,7 +2,7 @@
  * Finds the line of a loop that a time limit has ended. A handler changes its state in place, so it
  * cannot be called again under a profiler. Instead one runs all the time, and takes few samples.
  */
-import { Session, type Profiler } from 'node:inspector';
+import type { Profiler, Session } from 'node:inspector';
 import { findSourceMap, type SourceOrigin } from 'node:module';
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -14,9 +14,10 @@ const LAST_COLUMN = 10_000;
 const OF_OTHERS = /^(?:node:|$)|[\\/]node_modules[\\/]/;
 
 export class LoopFinder {
-  private readonly session = new Session();
+  private readonly session: Session;
 
-  constructor() {
+  constructor(session: Session) {
+    this.session = session;
     this.session.connect();
     this.session.post('Profiler.enable');
     this.session.post('Profiler.setSamplingInterval', { interval: INTERVAL_US });

@@ -1,5 +1,4 @@
 /** Ends a function of a user's protocol, state machine or rule that never returns. */
-import inspector from 'node:inspector';
 import { EndlessError, NotSimulatedError } from '../../engine/index.ts';
 import {
   endsWithin,
@@ -22,8 +21,11 @@ let wholeRun: { readonly untilMs: number; readonly giveUp: () => never } | null 
 
 /** Limits all later calls, except under a debugger, where a breakpoint may last for any time. */
 export function limitCalls(): void {
-  if (calls.limit !== null || inspector.url() !== undefined) return;
-  finder = new LoopFinder();
+  if (calls.limit !== null) return;
+  // Loaded lazily, because most commands do not need it.
+  const inspector = process.getBuiltinModule('node:inspector');
+  if (inspector.url() !== undefined) return;
+  finder = new LoopFinder(new inspector.Session());
   calls.limit = { takeSteps, coversCall };
 }
 
