@@ -18,7 +18,8 @@ interface Module {
   readonly searchRequests?: (options: object, nodes: string[]) => Command[];
 }
 
-const FAULTS_MS = 30_000;
+/** The Byzantine classes keep and store every slot, so one long run would take all their time. */
+const FAULTS_MS = { crash: 30_000, byzantine: 3000 };
 const RECOVERY_MS = 30_000;
 const MOST_EVENTS = 200_000;
 /** Reading the processor time costs as much as an event, so a run does it this seldom. */
@@ -61,16 +62,18 @@ function begin(module: Module, subject: SubjectInput, clock: Clock): () => Promi
     (host) => module.default({ ...host, options }),
     mayCrash,
   );
+  const isByzantine = subject.network_assumptions !== undefined;
+  const faultsMs = isByzantine ? FAULTS_MS.byzantine : FAULTS_MS.crash;
   const checks = new Checks();
   const further = chance(0.5) ? (module.searchRequests?.(options, nodes) ?? []) : [];
-  startClients(cluster, clock, further, subject.workload !== undefined);
+  startClients(cluster, clock, { faultsMs, further, hasReads: subject.workload !== undefined });
 
   let goal = Infinity;
   const leading = () => {
     const all = [...cluster.live.values()].map((process) => checks.of(process));
     return all.reduce((a, b) => (b.reached > a.reached ? b : a));
   };
-  clock.after(FAULTS_MS, null, () => {
+  clock.after(faultsMs, null, () => {
     cluster.endFaults();
     goal = leading().reached + 1;
   });
@@ -82,26 +85,33 @@ function begin(module: Module, subject: SubjectInput, clock: Clock): () => Promi
     const behind = members.filter(
       (id) => checks.of(cluster.live.get(id) as Process).reached < goal,
     );
-    return behind.length <= (subject.network_assumptions === undefined ? 0 : members.length / 2);
+    return behind.length <= (isByzantine ? members.length / 2 : 0);
   }
 
   return async () => {
     clock.step();
     await settled();
     if (clock.running?.isOff === false) checks.check(clock.running as Process);
-    if (clock.now > FAULTS_MS + RECOVERY_MS) throw new Error('no progress');
+    if (clock.now > faultsMs + RECOVERY_MS) throw new Error('no progress');
     return goal === Infinity || !hasRecovered();
   };
 }
 
-/** Clients ask any node, and do not wait for answers. `further` has other commands than puts. */
-function startClients(cluster: Cluster, clock: Clock, further: Command[], hasReads: boolean): void {
+interface Load {
+  readonly faultsMs: number;
+  /** Commands other than puts and gets. */
+  readonly further: readonly Command[];
+  readonly hasReads: boolean;
+}
+
+/** Clients ask any node, and do not wait for answers. */
+function startClients(cluster: Cluster, clock: Clock, { faultsMs, further, hasReads }: Load): void {
   const reads = new Reads();
   const meanMs = pick([200, 50, 25]);
   const keys = pick([['x'], ['x', 'y', 'z']]);
 
   function request(value: number): void {
-    const hasFaults = clock.now < FAULTS_MS;
+    const hasFaults = clock.now < faultsMs;
     clock.after(hasFaults ? about(meanMs) : 100, null, () => request(value + 1));
     const process = pick([...cluster.live.values()]);
     if (process.isOff) return;
