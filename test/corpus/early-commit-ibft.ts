@@ -13,8 +13,9 @@ const KEEPS_ROUND = 'private onRoundTimeout(): void {\nif (this.isImported) retu
 const COUNTS_OWN_COMMIT = ibft.before(
   "this.broadcast(this.signed({ type: 'PREPARE',",
   `const header = this.header();
+  const { sequence, round } = header;
   const digest = hashOf(block);
-  const commitSeal = this.config.sign({ type: 'SEAL', ...header, digest });
+  const commitSeal = this.config.sign({ type: 'SEAL', sequence, round, digest });
   this.votes.push(this.signed({ type: 'COMMIT', ...header, digest, commitSeal }));`,
 );
 
