@@ -52,7 +52,8 @@ export async function measureAll<T extends Trial>(trials: readonly T[]): Promise
       const tally = await measure(trial).catch(withError);
       results[i] = [trial, tally];
       const { finds, runs, work, seconds, violated = '', error = violated } = tally;
-      const result = `${finds} of ${runs} runs fail, ${work} events, ${seconds.toFixed(1)} s ${error}`;
+      const cost = `${work} events, ${seconds.toFixed(1)} s`;
+      const result = `${finds} of ${runs} runs fail, ${cost} ${error}`;
       console.error(`${i + 1}/${trials.length} ${trial.name}, ${trial.searcher}: ${result}`);
     }
   }
