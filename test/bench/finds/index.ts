@@ -20,10 +20,12 @@ interface Flags {
 }
 
 /** The seconds of a bug, the finds that suffice, and the values of a right class's properties. */
-const FULL = { seconds: 20, finds: 16, values: VALUES, columns: 'schism,plain' };
+const FULL = { seconds: 20, finds: 6, values: VALUES, columns: 'schism,plain' };
 const QUICK = { seconds: 4, finds: 4, values: 20, columns: 'schism' };
 /** The plain simulator is only the floor, so its odds need less precision. */
 const PLAIN_FINDS = 3;
+/** With more stored finds, a check notices a smaller loss. */
+const FINDS_TO_STORE = 16;
 /** `--store` gives a rare bug this many further seconds, so that a check can show its loss. */
 const SECONDS_TO_STORE = 80;
 
@@ -58,13 +60,14 @@ export async function findsBench(flags: Flags): Promise<object> {
     },
   ];
   const sides = all.filter((side) => side !== false);
+  const enoughFinds = flags.store === true ? FINDS_TO_STORE : form.finds;
   const twins = new Set(bugs.map(twinOf));
 
   function trialsOf(name: string, side: Side): (Trial & Side)[] {
     const trial = (budget: Budget, values = VALUES) => [
       { ...side, name, firstSeed, values, budget },
     ];
-    const finds = side.searcher === 'plain' ? PLAIN_FINDS : form.finds;
+    const finds = side.searcher === 'plain' ? PLAIN_FINDS : enoughFinds;
     if (bugs.includes(name)) return trial({ seconds, finds });
     if (side.searcher === 'schism') return trial(guideTest, form.values);
     return twins.has(name) ? trial({ seconds, finds: 1 }) : [];
