@@ -3,6 +3,7 @@ import { types } from 'node:util';
 import { isMapping, type Plain } from '../engine/index.ts';
 import {
   contentOf,
+  distinctEntries,
   errorFields,
   expectContentInFields,
   UncopyableError,
@@ -149,7 +150,8 @@ function simplified(value: unknown, depth: number): unknown {
   if (types.isSet(value)) return depth > FIELD_DEPTH ? sortedMembers(value) : [...value];
   if (types.isNativeError(value)) return errorFields(value);
   if (!types.isMap(value)) return asData(value);
-  return Object.fromEntries([...value].map(([key, item]) => [keyText(key), item]));
+  const entries = [...value].map(([key, item]) => [keyText(key), item] as const);
+  return Object.fromEntries(distinctEntries(entries));
 }
 
 /** As `simplified`. For decisions, `copyFields` also notes what it leaves out. */

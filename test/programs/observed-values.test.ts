@@ -40,6 +40,15 @@ describe.each([
     ['a promise', Promise.resolve(1)],
     ['private fields', new Hidden()],
     ['a Computed', new Computed()],
+    ['no fields', { [Symbol('key')]: 1 }],
+    ['no fields', Object.create({ key: 1 })],
+    [
+      'two keys',
+      new Map<unknown, string>([
+        [1, 'a'],
+        ['1', 'z'],
+      ]),
+    ],
     ['a WeakMap', new WeakMap()],
     ['Headers', new Headers({ a: '1' })],
     ['Blob', new Blob(['a'])],
@@ -55,6 +64,14 @@ describe.each([
     ['keys of a Map', new Map([[{ id: 1 }, 0]]), new Map([[{ id: 2 }, 0]])],
   ])('tells different %s apart', (_kind, one, other) => {
     expect(observe(one)).not.toEqual(observe(other));
+  });
+
+  test('accepts a collection that has a field `next`', () => {
+    class Log {
+      next = 1;
+      *[Symbol.iterator]() {}
+    }
+    expect(observe(new Log())).toEqual({ value: { next: 1 } });
   });
 
   test('accepts objects that are empty', () => {

@@ -97,6 +97,14 @@ slow('without a fault, a worker may give up on a server that has not listened ye
   expect(code).toBe(0);
 });
 
+slow('one refusal by a running server excuses no later crash', async () => {
+  const worker = `import { connect } from 'node:net';
+    setTimeout(() => connect(9999, 'store').on('error', () => {}), 500);
+    setTimeout(() => process.exit(1), 4000);`;
+  const app = { run: file(worker), restart: '1s' };
+  expect((await runWithoutFaults({ store: { run: file(STORE) }, app })).code).toBe(1);
+});
+
 slow('a worker that keeps crashing is reported by its last exit', async () => {
   const worker = file("setTimeout(() => { throw new Error('no lease'); }, 20_000);");
   const { code, out, err } = await run({ run: worker }, []);

@@ -29,9 +29,6 @@ export class LoopFinder {
     let profile = null as Profiler.Profile | null;
     this.session.post('Profiler.stop', (_error, result) => (profile = result?.profile ?? null));
     this.session.post('Profiler.start');
-    // The new profile would miss a loop that V8 has already optimized. This discards such code.
-    this.session.post('Profiler.startPreciseCoverage', { callCount: true });
-    this.session.post('Profiler.stopPreciseCoverage');
     if (profile === null) return null;
     const stack = busiestStack(profile, ms);
     // The user's test is on the stack too, outside the script that has the time limit.

@@ -15,22 +15,26 @@ const RUN_SHARE = 0.1;
 /** With less of the processor than this share of its time, a step has hardly run. */
 const LEAST_SHARE = 0.1;
 
+/** Reading the clock takes as long as a short call, so only one call in this many does. */
+const CALLS_A_LOOK = 16;
+
+let callCount = 0;
+/** It slows the compiler, so it starts with the first step. Programs take none here. */
 let finder: LoopFinder | null = null;
 /** Set while a whole run is one step. A time limit cannot be extended, so the run ends first. */
 let wholeRun: { readonly untilMs: number; readonly giveUp: () => never } | null = null;
 
+/** Loaded lazily, because most commands do not need it. */
+const inspector = () => process.getBuiltinModule('node:inspector');
+
 /** Limits all later calls, except under a debugger, where a breakpoint may last for any time. */
 export function limitCalls(): void {
-  if (calls.limit !== null) return;
-  // Loaded lazily, because most commands do not need it.
-  const inspector = process.getBuiltinModule('node:inspector');
-  if (inspector.url() !== undefined) return;
-  finder = new LoopFinder(new inspector.Session());
-  calls.limit = { takeSteps, coversCall };
+  if (inspector().url() === undefined) calls.limit ??= { takeSteps, coversCall };
 }
 
 function coversCall(): boolean {
-  if (wholeRun !== null && realMs() > wholeRun.untilMs) wholeRun.giveUp();
+  callCount = (callCount + 1) % CALLS_A_LOOK;
+  if (callCount === 0 && wholeRun !== null && realMs() > wholeRun.untilMs) wholeRun.giveUp();
   return hasTimeLimit();
 }
 
@@ -39,6 +43,7 @@ function takeSteps(step: () => boolean, giveUp?: () => never): void {
     while (step());
     return;
   }
+  finder ??= new LoopFinder(new (inspector().Session)());
   const runMs = giveUp === undefined ? 0 : RUN_SHARE * timeLimits.patience;
   let before = process.threadCpuUsage();
   calls.callee = null;

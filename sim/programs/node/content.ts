@@ -10,7 +10,8 @@ export class UncopyableError extends TypeError {}
 /** The data that stands for an object, or the object itself if its fields are its data. */
 export function contentOf(value: object): unknown {
   if (types.isPromise(value)) throw new UncopyableError('a promise is not data: await it');
-  if ('next' in value && (Symbol.iterator in value || Symbol.asyncIterator in value)) {
+  const hasNext = typeof Reflect.get(value, 'next') === 'function';
+  if (hasNext && (Symbol.iterator in value || Symbol.asyncIterator in value)) {
     throw new UncopyableError('an iterator is not data: spread it into an array');
   }
   const { toJSON } = value as { readonly toJSON?: unknown };
@@ -40,19 +41,25 @@ export function expectContentInFields(
   if (typeof Class === 'function' && hasPrivateFields(Class)) {
     throw new UncopyableError(`a ${Class.name} has private fields: copy them, or add toJSON`);
   }
-  if (count > 0 || !hidesContent(value, readsHidden)) return;
+  if (count > 0) return;
+  const hides = hidesContent(value, readsHidden) || (isCompared && !readsHidden && hasData(value));
+  if (!hides) return;
   const name = (Reflect.get(value, Symbol.toStringTag) as string | undefined) ?? Class?.name;
   throw new UncopyableError(`a ${name || 'value'} has no fields to copy: convert it to plain data`);
 }
 
-/** For an object without fields: whether it is more than an empty record or a marker. */
-function hidesContent(value: object, readsHidden: boolean): boolean {
+/** Without the last, which is `Object.prototype` of whichever realm. */
+function prototypesOf(value: object): object[] {
   const prototypes: object[] = [];
   for (let one = Reflect.getPrototypeOf(value); one !== null; one = Reflect.getPrototypeOf(one)) {
     prototypes.push(one);
   }
-  // The last is `Object.prototype`, of whichever realm.
-  prototypes.pop();
+  return prototypes.slice(0, -1);
+}
+
+/** For an object without fields: whether it is more than an empty record or a marker. */
+function hidesContent(value: object, readsHidden: boolean): boolean {
+  const prototypes = prototypesOf(value);
   if (prototypes.length === 0) return false;
   if (Symbol.toStringTag in value || Symbol.iterator in value) return true;
   if (types.isBoxedPrimitive(value)) return true;
@@ -61,6 +68,22 @@ function hidesContent(value: object, readsHidden: boolean): boolean {
 
 function hasGetter(prototype: object): boolean {
   return Object.values(Object.getOwnPropertyDescriptors(prototype)).some((one) => 'get' in one);
+}
+
+/** Whether it has data under a symbol or in a hidden field, or inherits data. */
+function hasData(value: object): boolean {
+  const inherited = prototypesOf(value).flatMap(
+    (prototype) => Object.values(prototype) as unknown[],
+  );
+  return Reflect.ownKeys(value).length > 0 || inherited.some((one) => typeof one !== 'function');
+}
+
+/** The entries of a `Map` whose keys have become text. Two keys must not become one. */
+export function distinctEntries<Entry extends readonly [string, unknown]>(
+  entries: Entry[],
+): Entry[] {
+  if (new Set(entries.map(([name]) => name)).size === entries.length) return entries;
+  throw new UncopyableError('two keys of a Map read alike: spread it into an array');
 }
 
 /** The second form is what TypeScript makes of the first for older targets. */

@@ -1,7 +1,7 @@
 /** What programs observe and record, as the data that a trace can hold. */
 import { types } from 'node:util';
 import type { Plain } from '../../engine/index.ts';
-import { contentOf, expectContentInFields, UncopyableError } from './content.ts';
+import { contentOf, distinctEntries, expectContentInFields, UncopyableError } from './content.ts';
 
 /** The field of an observation that holds why `observe` has refused a value. */
 export const UNOBSERVABLE = 'schism.unobservable';
@@ -43,7 +43,11 @@ function plainObject(value: object, place: string, depth: number): Plain {
   if (content !== value) return plain(content, place, depth + 1);
   if (types.isMap(value)) {
     const entries = [...value].map(([key, item]) => [keyText(key, place, depth), item] as const);
-    return plainFields(entries, place, depth);
+    return plainFields(
+      at(place, () => distinctEntries(entries)),
+      place,
+      depth,
+    );
   }
   const list = itemsOf(value);
   if (list !== null) {

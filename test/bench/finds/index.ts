@@ -5,8 +5,8 @@ import type { Budget, Tally } from './job.ts';
 import { buildThisCheckout, chosenBy, guideTest, isBuilt, measureAll } from './measure.ts';
 import { twinOf, VALUES, type Trial } from './measure.ts';
 import type { Finds } from './odds.ts';
-import { errorsIn, findsOf, scoreboard, type Column, type Results } from './report.ts';
-import { FEWEST_FINDS, store } from './stored.ts';
+import { errorsIn, findsOf, scoreboard, twinPasses, type Column, type Results } from './report.ts';
+import { FEWEST_FINDS, readStored, store } from './stored.ts';
 
 interface Flags {
   readonly only?: string;
@@ -36,16 +36,23 @@ export async function findsBench(flags: Flags): Promise<object> {
   const seconds = Number(flags.time ?? form.seconds);
   const firstSeed = Number(flags.seed ?? 1);
   const searchers = (flags.columns ?? form.columns).split(',');
-  const { bugs, classes } = chosenBy(flags.only);
+  const isPattern = await Promise.try(RegExp, flags.only ?? '').then(Boolean, () => false);
+  const { bugs, classes } = chosenBy(isPattern ? flags.only : '');
   const { against } = flags;
+  const isShortened = flags.quick === true || (flags.time ?? flags.columns) !== undefined;
   refuse([
     !(seconds > 0) && '--time takes the processor seconds for each bug, such as 20',
     !Number.isInteger(firstSeed) && '--seed takes the first seed, such as 1',
-    classes.length === 0 && '--only matches no class or bug of test/corpus/index.ts',
+    !isPattern && '--only takes a regular expression, such as raft/vote',
+    isPattern && classes.length === 0 && '--only matches no class or bug of test/corpus/index.ts',
     searchers.some((one) => one !== 'schism' && one !== 'plain') && '--columns takes schism,plain',
     against !== undefined && !isBuilt(against) && `run "npm install" in the checkout ${against}`,
-    flags.store && (flags.quick || !searchers.includes('schism')) && '--store needs the full form',
-    flags.check && (flags.store || flags.quick || against) && '--check takes --only and --seed',
+    flags.store &&
+      isShortened &&
+      '--store needs the full form, without --quick, --time or --columns',
+    flags.check &&
+      (isShortened || flags.store || against) &&
+      '--check takes only --only and --seed',
   ]);
   buildThisCheckout();
   if (flags.check === true) return check(flags.only, firstSeed);
@@ -100,9 +107,13 @@ function refuse(problems: readonly unknown[]): void {
 async function toStore(results: Results, bugs: readonly string[], seed: number) {
   const sums = new Map<string, Finds>();
   const further: Trial[] = [];
+  const stored = readStored();
   for (const name of bugs) {
-    const { work, seeds } = results.get(name) as Tally;
+    const { work, seeds, error } = results.get(name) as Tally;
     const finds = findsOf(results, name);
+    // A broken trial or a false alarm must not replace a figure that can show a loss.
+    const isInDoubt = error !== undefined || !twinPasses(results, name);
+    if (isInDoubt && name in stored) continue;
     sums.set(name, { finds, work });
     if (finds === 0 || finds >= FEWEST_FINDS) continue;
     const budget = { finds: FEWEST_FINDS - finds, seconds: SECONDS_TO_STORE };

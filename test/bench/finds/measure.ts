@@ -54,7 +54,8 @@ export async function measureAll<T extends Trial>(trials: readonly T[]): Promise
       const { finds, runs, work, seconds, violated = '', error = violated } = tally;
       const cost = `${work} events, ${seconds.toFixed(1)} s`;
       const result = `${finds} of ${runs} runs fail, ${cost} ${error}`;
-      console.error(`${i + 1}/${trials.length} ${trial.name}, ${trial.searcher}: ${result}`);
+      const side = trial.checkout === '.' ? trial.searcher : trial.checkout;
+      console.error(`${i + 1}/${trials.length} ${trial.name}, ${side}: ${result}`);
     }
   }
   await Promise.all(Array.from({ length: availableParallelism() }, takeTrials));

@@ -22,10 +22,14 @@ export function listed(title: string, items: readonly string[]): string[] {
   return items.length === 0 ? [] : [`${title}:`, ...items.map((item) => `  ${item}`), ''];
 }
 
+export function twinPasses(results: Results, bug: string): boolean {
+  const twin = results.get(twinOf(bug));
+  return twin?.finds === 0 && twin.error === undefined;
+}
+
 /** A violation counts as a find only if the right twin has none. */
 export function findsOf(results: Results, bug: string): number {
-  const twin = results.get(twinOf(bug));
-  return twin?.finds === 0 && twin.error === undefined ? (results.get(bug)?.finds ?? 0) : 0;
+  return twinPasses(results, bug) ? (results.get(bug)?.finds ?? 0) : 0;
 }
 
 export function alarmsIn(results: Results): { accused: string[]; inconclusive: string[] } {

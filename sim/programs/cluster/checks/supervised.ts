@@ -19,16 +19,19 @@ interface Watched {
   readonly hasListened: boolean;
   /** When it will have had its `min_uptime`; Infinity while a fault may hold up its start. */
   readonly upAt: number;
-  /** For each node that it has dialled: whether that has accepted a connection yet. */
-  readonly reached: ReadonlyMap<number, boolean>;
+  /** For each node that it has dialled: until when it may be waiting for that node to start. */
+  readonly waitsUntil: ReadonlyMap<number, number>;
   readonly exit: 'none' | 'excused' | 'left to no-exit' | Unexcused;
 }
+
+/** The node has accepted a connection, so a later refusal is no part of its start. */
+const REACHED = -1;
 
 const NEW_PROCESS: Omit<Watched, 'id'> = {
   isReady: false,
   hasListened: false,
   upAt: Infinity,
-  reached: new Map(),
+  waitsUntil: new Map(),
   exit: 'none',
 };
 
@@ -112,7 +115,7 @@ export class SupervisedExits {
       const isWorker = ready === 'listens' && !this.servers.includes(program);
       return process.isReady || (isWorker && hasLasted) ? 'in service' : 'excused';
     }
-    const isWaiting = world.isStarting || [...process.reached.values()].includes(false);
+    const isWaiting = world.isStarting || process.waitsUntil.values().some((at) => world.now < at);
     if (isWaiting || hasHadFault(world)) return 'excused';
     return process.isReady || hasLasted ? 'no fault' : 'excused';
   }
@@ -124,14 +127,16 @@ export class SupervisedExits {
   }
 
   /** A proxy accepts a connection for a closed port, so a reply alone shows nothing. */
-  private noteReply({ sender, nodes }: World, node: number, { life }: ProgramState): void {
+  private noteReply({ sender, nodes, now }: World, node: number, { life }: ProgramState): void {
     const process = this.processes.get(node) as Watched;
     const input = life.lastInput;
     if (sender < 0 || input.kind !== 'part' || input.part.up) return;
-    if (process.reached.get(sender) === true) return;
+    if (process.waitsUntil.get(sender) === REACHED) return;
     const listens = (programOn(nodes[sender])?.life.servers().size ?? 0) > 0;
-    const reached = new Map(process.reached).set(sender, listens && input.part.reset !== true);
-    this.set(node, { ...process, reached });
+    // A node that listens on another port may be about to open this one, or may never do so.
+    const refusedUntil = listens ? now + MIN_UPTIME_US : Infinity;
+    const until = listens && input.part.reset !== true ? REACHED : refusedUntil;
+    this.set(node, { ...process, waitsUntil: new Map(process.waitsUntil).set(sender, until) });
   }
 
   /** Resets the uptime of each process that had not yet started at the first new fault. */
