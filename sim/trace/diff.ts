@@ -1,8 +1,10 @@
 /** Compares two traces: the first event at which they diverge, and the states after it. */
+import { wholeRunOf } from './abridged.ts';
 import { differences, type Difference } from './difference.ts';
 import { labelOf, type Trace, type TraceEvent, type TraceHeader } from './format.ts';
 import { eventLine } from './text/line.ts';
 import { withoutNotes } from './notes.ts';
+import { holdsWholeRun, omittedText } from './omitted.ts';
 import { same } from './own.ts';
 import { stateAt } from './state.ts';
 import { fieldText, milliseconds, pathText, sendText, valueText } from './text/format.ts';
@@ -12,8 +14,20 @@ export interface TraceDiff {
   readonly header: readonly Difference[];
   /** The first event that differs, or null if none does. */
   readonly index: number | null;
-  /** What differs. `end`: only one trace has the event. `footer`: only the verdict differs. */
-  readonly what: 'event' | 'time' | 'sends' | 'state' | 'effects' | 'end' | 'footer' | null;
+  /**
+   * What differs. `end`: only one run has the event. `footer`: only the verdict differs. `unknown`:
+   * nothing before the event, which a trace has left out.
+   */
+  readonly what:
+    | 'event'
+    | 'time'
+    | 'sends'
+    | 'state'
+    | 'effects'
+    | 'end'
+    | 'footer'
+    | 'unknown'
+    | null;
   readonly left: TraceEvent | null;
   readonly right: TraceEvent | null;
   /** How the states after that event differ; paths begin with the node's index. */
@@ -38,6 +52,8 @@ export function diffTraces(left: Trace, right: Trace): TraceDiff {
     if (what === null) continue;
     return { header, index, what, left: a, right: b, state: statesAt(left, right, index) };
   }
+  if ([left, right].some((one) => one.events.length === common && !holdsWholeRun(one)))
+    return { header, index: common, what: 'unknown', left: null, right: null, state: [] };
   if (left.events.length !== right.events.length) {
     const [a = null, b = null] = [left.events[common], right.events[common]];
     return { header, index: common, what: 'end', left: a, right: b, state: [] };
@@ -53,6 +69,14 @@ export function diffText(left: Trace, right: Trace): string {
   const lines = diff.header.map(
     ({ path, left: a, right: b }) => `${pathText(path)}: ${valueText(a)} | ${valueText(b)}`,
   );
+  for (const [name, trace] of Object.entries({ left, right })) {
+    if (holdsWholeRun(trace)) continue;
+    lines.push(`${name}: ${omittedText(trace.footer) ?? 'the trace lacks the end of its run'}`);
+  }
+  if (diff.what === 'unknown') {
+    lines.push(`the first ${diff.index} events are the same; ${laterText(left, right)}`);
+    return `${lines.join('\n')}\n`;
+  }
   if (diff.index === null) {
     const rest = haveStates(left, right) ? ', messages and states' : ' and messages';
     lines.push(`the same ${left.events.length} events, times${rest}`);
@@ -84,6 +108,12 @@ export function diffText(left: Trace, right: Trace): string {
   }
   if (diff.state.length > 20) lines.push(`  and ${diff.state.length - 20} more`);
   return `${lines.join('\n')}\n`;
+}
+
+/** An abridged trace still has the hash of its whole run. */
+function laterText(left: Trace, right: Trace): string {
+  const [a, b] = [left, right].map((one) => (holdsWholeRun(one) ? one.footer : wholeRunOf(one)));
+  return a && b && a.hash !== b.hash ? 'the runs differ later' : 'the rest cannot be compared';
 }
 
 function haveStates(left: Trace, right: Trace): boolean {

@@ -48,7 +48,7 @@ export type {
 export type { StoryData, StoryLine } from './format.ts';
 export { expandSnapshot } from './file/shared-fields.ts';
 export { stateHash } from './node-states.ts';
-export { omittedText } from './omitted.ts';
+export { holdsWholeRun, omittedText } from './omitted.ts';
 export { own, same } from './own.ts';
 export { Recorder, verdictsOf, type About } from './recorder.ts';
 export type { Divergence, ReplayReport } from './replay.ts';

@@ -1,5 +1,9 @@
 /** Says what a trace leaves out because it is abridged or has reached the size limit. */
-import type { TraceFooter } from './format.ts';
+import type { TraceEnds, TraceFooter } from './format.ts';
+
+/** False for a trace that is abridged, cut off or damaged. */
+export const holdsWholeRun = ({ footer }: Pick<TraceEnds, 'footer'>): boolean =>
+  footer !== null && footer.omitted === undefined;
 
 /** Null if the trace holds its whole run. */
 export function omittedText(footer: TraceFooter | null): string | null {

@@ -47,6 +47,9 @@ slow('each output replaces its own file, and neither that of the user nor of ano
       expect((await typed(`${command} ${other}`)).code, `${command} ${other}`).toBe(2);
       expect(readFileSync(other)).toEqual(before);
     }
+    if (i === 0) continue;
+    appendFileSync(file, MINE);
+    expect((await typed(`${command} ${file}`)).code, `${command}, edited`).toBe(2);
   }
 });
 

@@ -84,19 +84,31 @@ slow('changed code shows what is stored, and unknown code does not run (seed 1)'
   const { events, storedEvents } = JSON.parse(ran.out) as Record<string, number>;
   expect([ran.code, storedEvents]).toEqual([0, 5000]);
   const exported = async (...args: string[]) => {
-    const { out, err } = await wary('trace', 'export', '-f', 'jsonl', ...args);
-    return { events: out.match(/"identity"/g)?.length, err };
+    const { code, out, err } = await wary('trace', 'export', '-f', 'jsonl', ...args);
+    return { code, events: out.match(/"identity"/g)?.length, err };
   };
-  expect(await exported('out/same-1.msgpack')).toMatchObject({ events });
+  expect(await exported('out/same-1.msgpack')).toMatchObject({ code: 0, events });
 
   writeBeats('edited', 'state.beats++;');
   const edited = withModule('same', 'edited');
   const unknown = await exported(edited);
-  expect(unknown).toEqual({ events: 5000, err: expect.stringContaining('has not run in this') });
+  expect(unknown).toEqual({
+    code: 2,
+    events: 5000,
+    err: expect.stringContaining('has not run in this'),
+  });
   expect(unknown.err).not.toContain('loading');
   expect(await exported(edited, '--allow-outside')).toEqual({
+    code: 2,
     events: 5000,
     err: expect.stringMatching(/the code has changed.*\n.*only the first 5000 of \d+ events/),
+  });
+  expect((await wary('trace', 'export', edited)).out).toMatch(/\nincomplete: .* first 5000 .*\n$/);
+  expect(await wary('trace', 'diff', edited, 'out/same-1.msgpack')).toMatchObject({
+    code: 2,
+    out: expect.stringMatching(
+      /left: .* only the first 5000 .*\nthe first 5000 events are the same;/,
+    ),
   });
   expect(await wary('replay', edited)).toMatchObject({
     code: 4,

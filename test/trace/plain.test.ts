@@ -37,8 +37,8 @@ test('it needs a file', async () => {
 });
 
 test('it replaces what readers refuse', () => {
-  const header = { ...trace.header, ['__proto__']: ['\uD800 😀'] };
+  const header = { ...trace.header, ['__proto__']: ['\uD800 😀'], constructor: { prototype: 1 } };
   expect(decode(exported({ ...trace, header }))).toMatchObject({
-    header: { '[__proto__]': ['\uFFFD 😀'] },
+    header: { '[__proto__]': ['\uFFFD 😀'], '[constructor]': { '[prototype]': 1 } },
   });
 });

@@ -51,7 +51,8 @@ test('the first difference is found, with its kind and the states there', () => 
   const diff = diffTraces(left, { ...left, events });
   expect([diff.index, diff.what]).toEqual([changed, 'state']);
   expect(diff.state[0]?.right).toBe(99);
-  const shorter = { ...left, events: left.events.slice(0, 9), footer: null };
+  const shorter = { ...left, events: left.events.slice(0, 9) };
+  expect(diffTraces(left, { ...shorter, footer: null }).what).toBe('unknown');
   expect(diffTraces(left, shorter)).toMatchObject({ index: 9, what: 'end', right: null });
   expect(diffText(shorter, left)).toContain('the left trace has ended');
   const late = left.events.map((event, i) => (i === 5 ? { ...event, at: event.at + 1 } : event));

@@ -1,11 +1,18 @@
 /**
  * `schism trace info`, `diff` and `export`. For a damaged trace, they use the intact part and exit
- * with 2.
+ * with 2. So do `diff` and `export` if they have only the beginning of a run.
  */
 import { inPieces, maskedValue, maskSecrets, referencesIn } from '../../support/io/index.ts';
+import { printable } from '../../support/values/index.ts';
 import { diffText, diffTraces, PAGES_KEPT, traceInfo } from '../../trace/index.ts';
 import { messagePackParts, reopen, traceShiviz, type Trace } from '../../trace/index.ts';
-import { jsonLines, textLines, traceMermaid } from '../../trace/index.ts';
+import {
+  holdsWholeRun,
+  jsonLines,
+  omittedText,
+  textLines,
+  traceMermaid,
+} from '../../trace/index.ts';
 import { ExitCode, UsageError, writeWhole, type Session } from '../terminal/index.ts';
 import type { ExportFlags } from './flags.ts';
 import { refuseLargeFrames } from './large-frames.ts';
@@ -29,7 +36,7 @@ export async function diffCommand(
   const b = await readWholeTrace(right, {}, session);
   for (const { trace } of [a, b]) await learnOlderSecrets(trace);
   session.io.print(diffText(a.trace, b.trace));
-  if (!a.isWhole || !b.isWhole) return ExitCode.usage;
+  if ([a, b].some(({ trace, isWhole }) => !isWhole || !holdsWholeRun(trace))) return ExitCode.usage;
   return diffTraces(a.trace, b.trace).index === null ? ExitCode.ok : ExitCode.violated;
 }
 
@@ -37,11 +44,18 @@ type Format = ExportFlags['format'];
 type Writer = (trace: Trace) => Iterable<string>;
 
 const textWriters: Readonly<Record<Exclude<Format, 'msgpack' | 'vitest'>, Writer>> = {
-  text: (trace) => inPieces(textLines(trace)),
+  text: (trace) => withOmitted(inPieces(textLines(trace)), trace),
   jsonl: (trace) => inPieces(jsonLines(trace)),
-  mermaid: (trace) => [traceMermaid(trace)],
-  shiviz: (trace) => [traceShiviz(trace)],
+  mermaid: (trace) => withOmitted([traceMermaid(trace)], trace, '  %% '),
+  shiviz: (trace) => withOmitted([traceShiviz(trace)], trace),
 };
+
+/** For the formats that have no footer to say so. */
+function* withOmitted(pieces: Iterable<string>, { footer }: Trace, before = ''): Generator<string> {
+  yield* pieces;
+  const omitted = omittedText(footer);
+  if (omitted !== null) yield `${before}incomplete: ${printable(omitted)}\n`;
+}
 
 const FILE_FORMATS = {
   text: 'text export',
@@ -98,7 +112,7 @@ export async function exportCommand(
     if (out === undefined) await printAll(pieces, format === 'vitest', session);
     else writeWhole(out, FILE_FORMATS[format], pieces, [path]);
   }
-  return isWhole ? ExitCode.ok : ExitCode.usage;
+  return isWhole && holdsWholeRun(trace) ? ExitCode.ok : ExitCode.usage;
 }
 
 async function textOf(trace: Trace, write: Writer): Promise<Iterable<string>> {

@@ -24,7 +24,10 @@ export function registerTrace(program: Command, io: Io): void {
     });
   trace
     .command('diff')
-    .description('Shows the first event at which two traces differ. Exits with 1 if they differ.')
+    .description(
+      'Shows the first event at which two traces differ. Exits with 1 if they differ, ' +
+        'and with 2 if only a part of a run could be compared.',
+    )
     .argument('<left>', 'a trace file (.msgpack)')
     .argument('<right>', 'the trace to compare it with')
     .action(async (left: string, right: string, _flags: object, command: Command) => {

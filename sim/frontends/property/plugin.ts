@@ -7,6 +7,7 @@ import { throwCounterexample } from './counterexample.ts';
 import { GeneratedScenario } from './generated.ts';
 import { readOptions, type PluginOptions } from './options.ts';
 import { collectedBy, isOurReporter } from './reporter.ts';
+import { Retries } from './retries.ts';
 import { Schedule } from './schedule.ts';
 import { judgeProperty } from './verdict.ts';
 
@@ -70,12 +71,15 @@ function instanceIn<T>(store: Store, options: Assertion['options']): PluginInsta
       canWait ||= isPromise(result);
       return assertion.hasRuns ? afterTurn(result) : result;
     };
+  const retries = new Retries(store);
   const instance: PluginInstance<T> = {
-    decorateGenerate: (generate) => (random, runId) => {
+    decorateGenerate: (generate) => (given, runId) => {
+      const random = retries.next(given, assertion.hasRuns);
       assertion.beginValue(random);
       return generate(random, runId);
     },
     onAllRunsComplete(details): unknown {
+      retries.end(details, assertion.hasRuns);
       const collected = assertion.collected();
       collectedBy.set(details, collected);
       if (!mayThrow || (assertion.options === null && isForReporter(details))) return undefined;

@@ -2,6 +2,8 @@
 import {
   chooseSeed,
   decodeText,
+  freshSeed,
+  keptInRetries,
   plainStyle,
   printPass,
   readBytes,
@@ -55,6 +57,7 @@ function inconclusiveError(file: string, verdict: Verdict): SimulationError {
 
 async function searchFile(file: string, options: object, folder: string): Promise<Searched> {
   const timeout = runnerTimeout(options);
+  const drawn = keptInRetries(options, 'seed of search', freshSeed);
   const mistakes = [
     ...unknownOptions('search', options, Object.keys(testOptions.shape)),
     ...shapeProblems(testOptions.strip(), options).map(
@@ -76,7 +79,7 @@ async function searchFile(file: string, options: object, folder: string): Promis
   const seed = chooseSeed(
     given.seed?.toString(),
     subject.scenario.seed,
-    process.env['SCHISM_SEED'],
+    process.env['SCHISM_SEED'] || drawn,
   );
   const place = placeOf(file, seed, out, { ...given, scenario: subject.scenario });
   const notes: string[] = [];

@@ -4,6 +4,7 @@ import { dirname, relative } from 'node:path';
 import { recordedHistory } from '../../../invariants/history/index.ts';
 import { ModuleError } from '../../engine/index.ts';
 import {
+  keptInRetries,
   plainStyle,
   printPass,
   realMs,
@@ -151,10 +152,11 @@ export async function testPrograms(
   const placeOf = placesOf(caller, given);
   const folder = folderOf(caller);
   const { SCHISM_SEED, SCHISM_TIME } = process.env;
+  const drawn = keptInRetries(given, 'seed of simulate', () => randomInt(2 ** 31));
   const resolved = await withSecretValues(withRunKeys(given), folder);
   const filled = await withServices(resolved, folder, watcher);
   const options = readOptions(SCHISM_TIME ? withTime(filled, SCHISM_TIME) : filled, folder);
-  const seed = options.seed ?? seedOf(SCHISM_SEED);
+  const seed = options.seed ?? seedOf(SCHISM_SEED, drawn);
   const loading = {
     by: 'test',
     timeUs: isTest ? options.time : undefined,
@@ -211,10 +213,8 @@ function withTime(options: unknown, time: string): unknown {
 }
 
 /** Parses SCHISM_SEED as the command line does. Without it, the seed is random. */
-function seedOf(word: string | undefined): number {
-  return word === undefined || word === ''
-    ? firstSeedNear(randomInt(2 ** 31))
-    : integerSeed(word) >>> 0;
+function seedOf(word: string | undefined, drawn: number): number {
+  return word === undefined || word === '' ? firstSeedNear(drawn) : integerSeed(word) >>> 0;
 }
 
 interface Loaded {

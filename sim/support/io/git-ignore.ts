@@ -10,7 +10,7 @@ import { relativePath } from './paths.ts';
 
 const LIST = '.gitignore';
 /** The files that people edit. To look into the others would take too long. */
-const EDITABLE = /\.(?:yaml|md|txt|[cm]?[jt]s)$/;
+const EDITABLE = /\.(?:yaml|md|txt|csv|jsonl?|sarif|[cm]?[jt]s)$/;
 
 const chosen = new Set<string>();
 const pruned = new Set<string>();

@@ -34,7 +34,7 @@ export {
 export type { Output } from './output-file.ts';
 export { ProgressDisplay, withProgress } from './progress.ts';
 export { nextTurn, realMs, realMsAt, signalsDelivered } from './real-time.ts';
-export { chooseSeed, parseSeed } from './seed.ts';
+export { chooseSeed, freshSeed, parseSeed } from './seed.ts';
 export { StartEndedError, StartGuard, withStartLimit, type StartEnding } from './start-limit.ts';
 export { plainStyle, quoted, type Paint, type Style } from './style.ts';
 export { number, table } from './table.ts';
@@ -64,6 +64,7 @@ export { secretsInText } from './secrets-in-text.ts';
 export { leadsOutside, relativePath, writtenPath } from './paths.ts';
 export { NODE_BUILD } from './node-build.ts';
 export { isAlive, withFolderLock } from './folder-lock.ts';
+export { keptInRetries } from './running-test.ts';
 export { runnerTimeout, runningTest, startTestClock, type RunnerTimeout } from './running-test.ts';
 export { signalPoll } from './signal-watch.ts';
 export { drive } from './drive.ts';

@@ -10,6 +10,7 @@ import { codeOf, filesOf, isFile, isSameFile, makeFolder, writingProblem } from 
 import { isAlive } from './folder-lock.ts';
 import { ignoreInGit } from './git-ignore.ts';
 import { isSealed, ownFormatOf, sealed, whyInTheWay, type Format } from './own-files.ts';
+import { isMarkedByTime, markByTime, shapeOf } from './own-files.ts';
 
 export interface Output {
   readonly path: string;
@@ -70,7 +71,7 @@ function removeLeftDrafts(folder: string): void {
     if (pid === undefined || isAlive(Number(pid))) continue;
     const path = join(folder, name);
     const isEmpty = isFile(path) && lstatSync(path, { throwIfNoEntry: false })?.size === 0;
-    if (isEmpty || ownFormatOf(path) !== null) rmSync(path, { force: true });
+    if (isEmpty || (shapeOf(path) ?? ownFormatOf(path)) !== null) rmSync(path, { force: true });
   }
 }
 
@@ -90,6 +91,7 @@ export function keep({ path, format, descriptor, place, draft }: Output): void {
   if (!drafts.delete(draft)) return;
   try {
     if (isSealed(format)) writeFileSync(draft, sealed(readFileSync(draft), format));
+    if (isMarkedByTime(format)) markByTime(draft);
     // The user may have saved a file there during the work.
     checkReplaceable(path, format);
     renameSync(draft, place);

@@ -1,8 +1,9 @@
 /**
- * Tells by its content whether Schism has written a file, for every writer. A format with comments
- * ends in a seal, which has the hash of the rest, so that an edit makes the file the user's.
+ * Tells whether Schism has written a file, for every writer. An edit makes the file the user's. So a
+ * format with comments ends in a seal, which has the hash of the rest. CSV and JSON have no room for
+ * one, and get a mark in their time of modification, which every edit overwrites.
  */
-import { readFileSync, statSync } from 'node:fs';
+import { readFileSync, statSync, utimesSync } from 'node:fs';
 import { peek } from './files.ts';
 
 interface Marks {
@@ -10,6 +11,8 @@ interface Marks {
   readonly comment?: readonly [string, string];
   /** Recognizes a file without a seal. Releases up to 0.14.0 sealed none. */
   readonly shape?: RegExp;
+  /** Nobody edits it, so its shape is enough. */
+  readonly isBinary?: true;
 }
 
 const HASH = ['# ', ''] as const;
@@ -21,7 +24,7 @@ const MARKUP = ['<!-- ', ' -->'] as const;
  */
 const FORMATS = {
   // oxlint-disable-next-line no-control-regex -- the magic number has control characters
-  trace: { shape: /^\x89SCH\r\n\x1a\n/ },
+  trace: { shape: /^\x89SCH\r\n\x1a\n/, isBinary: true },
   scenario: { comment: HASH },
   report: { comment: MARKUP },
   log: { comment: HASH },
@@ -51,7 +54,7 @@ const FORMATS = {
   'MessagePack export': { shape: /^\x84\xa6header/ },
   'ShiViz export': { shape: /^\(\?<host>\\S\+\) \(\?<clock>/ },
   // oxlint-disable-next-line no-control-regex -- the header of an ELF file of type 4
-  'core file': { shape: /^\x7fELF.{12}\x04\x00/s },
+  'core file': { shape: /^\x7fELF.{12}\x04\x00/s, isBinary: true },
   /** Such as a starter or a regression file. It is the user's from the start. */
   'new file': {},
 } satisfies Record<string, Marks>;
@@ -87,13 +90,41 @@ export function sealed(content: Buffer, format: Format): Buffer {
   return Buffer.from(body + seal, 'latin1');
 }
 
+export function isMarkedByTime(format: Format): boolean {
+  const { shape, isBinary = false } = FORMATS[format] as Marks;
+  return shape !== undefined && !isBinary && !isSealed(format);
+}
+
+/** The microseconds within the second. They depend on the size, in case a tool keeps the time. */
+const markOf = (size: number): number => (size * 7919 + 314_159) % 1_000_000;
+
+/** Call it after the last write. */
+export function markByTime(path: string): void {
+  const { size, atime, mtimeMs } = statSync(path);
+  // Half a microsecond more survives the rounding of a float.
+  utimesSync(path, atime, Math.floor(mtimeMs / 1000) + (markOf(size) + 0.5) / 1e6);
+}
+
+function hasMark(path: string): boolean {
+  const { size, mtimeNs, ctimeNs } = statSync(path, { bigint: true });
+  // A file system with coarse times cannot keep a mark, so there the shape must do.
+  if (ctimeNs % 1_000_000n === 0n && mtimeNs % 1_000_000n === 0n) return true;
+  return Number((mtimeNs / 1000n) % 1_000_000n) === markOf(Number(size));
+}
+
+const formats = Object.keys(FORMATS) as Format[];
+
+/** The format that a file begins like, even if it is incomplete or edited. */
+export function shapeOf(path: string): Format | null {
+  const head = Buffer.from(peek(path) ?? []).toString('latin1');
+  return formats.find((one) => (FORMATS[one] as Marks).shape?.test(head)) ?? null;
+}
+
 /** The format in which Schism has written this file. Null if it is missing, or is the user's. */
 export function ownFormatOf(path: string): Format | null {
-  const start = peek(path);
-  if (start === null) return null;
-  const head = Buffer.from(start).toString('latin1');
-  const formats = Object.keys(FORMATS) as Format[];
-  const shaped = formats.find((one) => (FORMATS[one] as Marks).shape?.test(head)) ?? null;
+  if (peek(path) === null) return null;
+  const shaped = shapeOf(path);
+  if (shaped !== null && isMarkedByTime(shaped)) return hasMark(path) ? shaped : null;
   if ((shaped !== null && !isSealed(shaped)) || statSync(path).size > MOST_SEALED) return shaped;
   const text = textOf(readFileSync(path));
   const last = [...text.matchAll(SEAL)].at(-1);

@@ -88,6 +88,38 @@ export function runningTest(made: unknown): RunningTest | null {
     : located(runningNodeTest(), process.argv[1]);
 }
 
+interface Draws {
+  /** A repeat is meant to try something new, and a retry is not. */
+  readonly repeat: number;
+  readonly values: unknown[];
+  retry: number;
+  next: number;
+}
+
+const draws = new WeakMap<object, Map<string, Draws>>();
+
+/**
+ * The value of `draw`, or in a retry the one that this call got in the test's first attempt. With a
+ * new seed, a retry would hide the violation. `made` is an object of the test, and `what` names the
+ * kind of value.
+ */
+export function keptInRetries<Value>(made: unknown, what: string, draw: () => Value): Value {
+  const globals = globalsOf(made);
+  const jest = (bySymbol(globals, 'JEST_STATE_SYMBOL') as JestState | undefined)
+    ?.currentlyRunningTest;
+  const vitest = (globals['__vitest_worker__'] as VitestWorker | undefined)?.current;
+  const test = jest ?? vitest;
+  if (test === undefined) return draw();
+  const { retryCount: retry = jest?.invocations ?? 0, repeatCount: repeat = 0 } =
+    vitest?.result ?? {};
+  const ofTest = draws.get(test) ?? new Map<string, Draws>();
+  const earlier = ofTest.get(what);
+  const kept = earlier?.repeat === repeat ? earlier : { repeat, retry, values: [], next: 0 };
+  draws.set(test, ofTest.set(what, kept));
+  if (kept.retry !== retry) Object.assign(kept, { retry, next: 0 });
+  return (kept.values[kept.next++] ??= draw()) as Value;
+}
+
 function located(test: Named | null | undefined, file: string | undefined): RunningTest | null {
   if (!test || test.concurrent === true || file === undefined) return null;
   const namesOf = (one?: Named | null): string[] =>

@@ -12,7 +12,7 @@ export function parseSeed(text: string, source = '--seed'): string {
 }
 
 /** A random seed, short enough to copy by hand. */
-function freshSeed(): string {
+export function freshSeed(): string {
   // Loaded lazily, because most commands do not need it.
   const { randomInt } = process.getBuiltinModule('node:crypto');
   return String(randomInt(0x1_0000_0000));

@@ -20,14 +20,17 @@ export function* messagePackParts(
   yield* ['footer', footer].map(encode);
 }
 
-/** Replaces what readers refuse: a lone surrogate, which is not UTF-8, and the key `__proto__`. */
+/** The library for JavaScript refuses these keys, because they could pollute a prototype. */
+const REFUSED_KEYS = new Set(['__proto__', 'constructor', 'prototype']);
+
+/** Replaces what readers refuse: a lone surrogate, which is not UTF-8, and those keys. */
 function readable(value: unknown): unknown {
   if (typeof value === 'string') return value.toWellFormed();
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map(readable);
   const fields: Record<string, unknown> = {};
   for (const key of Object.keys(value)) {
-    const name = key === '__proto__' ? '[__proto__]' : key.toWellFormed();
+    const name = REFUSED_KEYS.has(key) ? `[${key}]` : key.toWellFormed();
     fields[name] = readable((value as Readonly<Record<string, unknown>>)[key]);
   }
   return fields;
