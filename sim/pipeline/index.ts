@@ -103,6 +103,8 @@ export { failuresText } from './explain/failures-text.ts';
 export { regressionsFirst } from './recheck/first.ts';
 export { Regressions } from './recheck/folder.ts';
 export { knownIn, publicNames, type PastFailure, type Regression } from './recheck/known.ts';
+export { withOwnSecrets } from './open-trace.ts';
+export { checkerOf, scenarioFileOf, unconfirmedSecrets } from './saved-secrets.ts';
 export { replacedInChanges } from './recheck/secrets.ts';
 export {
   openOrigin,

@@ -1,22 +1,47 @@
 /** Opens the scenario that a trace has stored. */
-import { catalogue, withSecrets } from '../load/registry/index.ts';
+import { readFileSync } from 'node:fs';
+import {
+  catalogue,
+  hasReferences,
+  isScenarioFile,
+  learnSecretsOf,
+  withSecrets,
+} from '../load/registry/index.ts';
 import { openAsWritten, tryChanged, type Subject } from '../load/run/index.ts';
-import { Draft, formatProblems, migrated, setting } from '../scenario/index.ts';
-import { leadsOutside, relativePath, UsageError } from '../support/io/index.ts';
+import { Draft, formatProblems, migrated, PROGRAMS, setting } from '../scenario/index.ts';
+import { maskedValue, resolveSecrets, UsageError } from '../support/io/index.ts';
 import { packageVersion } from '../support/package/index.ts';
 import { newerRelease } from '../support/values/index.ts';
-import { checksMissingIn, type TraceEnds } from '../trace/index.ts';
+import { checksMissingIn, type Trace, type TraceEnds, type TraceEvent } from '../trace/index.ts';
+import { scenarioFileOf, valuesOfTrace } from './saved-secrets.ts';
 
 /** With its secrets. Throws if one of them is lacking. */
-export async function scenarioOfTrace({
-  header,
-  footer,
-}: TraceEnds): Promise<{ file: string; text: string }> {
-  const { file, text } = header.scenario;
-  // A pass, or a trace that the user has named, records only the name of its scenario.
-  const { path = file } = footer?.savedBy?.source ?? {};
-  const source = leadsOutside(relativePath('.', path)) ? '' : path;
-  return { file, text: await withSecrets(text, file, source) };
+export async function scenarioOfTrace(trace: TraceEnds): Promise<{ file: string; text: string }> {
+  const { file, text } = trace.header.scenario;
+  if (!hasReferences(text)) return { file, text };
+  return { file, text: await withSecrets(text, file, scenarioFileOf(trace), valuesOfTrace(trace)) };
+}
+
+/** With the secrets of what a replay performs: its scripted requests, and its search. */
+export async function withOwnSecrets(trace: Trace): Promise<Trace> {
+  const { header, events, footer } = trace;
+  const changes = footer?.search?.changes;
+  if (!hasReferences(header.scenario.text + JSON.stringify(changes))) return trace;
+  const file = scenarioFileOf(trace);
+  if (isScenarioFile(file)) await learnSecretsOf(readFileSync(file, 'utf8'), file);
+  const valueOf = valuesOfTrace(trace);
+  const resolved = <Value>(value: Value): Value =>
+    maskedValue(value, (text) => resolveSecrets(text, valueOf));
+  const real = (event: TraceEvent): TraceEvent =>
+    event.faultHash === undefined
+      ? event
+      : { ...event, payload: resolved(event.payload), fault: resolved(event.fault) };
+  return {
+    ...trace,
+    // Programs get no scripted requests, and their events may not fit into memory.
+    events: header.protocol === PROGRAMS ? events : events.map(real),
+    footer: footer?.search ? { ...footer, search: resolved(footer.search) } : footer,
+  };
 }
 
 /** The files that are saved from it have no retired key. Throws if it is no longer valid. */

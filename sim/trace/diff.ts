@@ -128,7 +128,7 @@ function stateless(event: TraceEvent): TraceEvent {
 /** The hashes of the states can be compared only if both have them. A story is only wording. */
 function footerOf({ footer }: Trace, other: Trace): Trace['footer'] {
   const stateHashes = other.footer?.stateHashes && footer?.stateHashes;
-  return footer && { ...footer, stateHashes, story: undefined };
+  return footer && { ...footer, stateHashes, story: undefined, secretFiles: undefined };
 }
 
 function compare(a: TraceEvent, b: TraceEvent): TraceDiff['what'] {

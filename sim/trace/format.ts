@@ -184,6 +184,8 @@ export const eventSchema = z.object({
   lost: z.literal(true).optional(),
   /** What a fault did, with placeholders such as {leader} resolved. */
   fault: z.looseObject({ kind: z.string() }).optional(),
+  /** The hash of the real `fault`, if that has a reference in place of a secret. */
+  faultHash: hash32.optional(),
   sends: z.array(sendSchema).optional(),
   changes: z.array(changeSchema).optional(),
   logs: z.array(logSchema).optional(),
@@ -301,6 +303,10 @@ export const footerSchema = z.object({
     })
     .optional(),
   story: storySchema.optional(),
+  /** For a reference of the scenario: the file that had its value, and when that had last changed. */
+  secretFiles: z
+    .record(z.string(), z.object({ file: z.string(), changedAt: z.number() }))
+    .optional(),
   /** The test that saved the file. Plain passes and traces up to version 0.10.0 lack it. */
   savedBy: savedBySchema.optional(),
 });

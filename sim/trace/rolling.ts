@@ -62,7 +62,7 @@ export class Rolling {
 /** Adds one event of a trace. */
 export function rollEvent(rolling: Rolling, event: TraceEvent): void {
   rollSends(rolling, event.sends);
-  if (event.fault !== undefined) rolling.fault(contentHash(event.fault));
+  if (event.fault !== undefined) rolling.fault(event.faultHash ?? contentHash(event.fault));
   const isTimer = event.kind === 'timer' || event.kind === 'client-timer';
   const timer = isTimer ? event.stem.slice(event.stem.indexOf(' ') + 1) : '';
   const kind = kindNames.indexOf(event.kind);

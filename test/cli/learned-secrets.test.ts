@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { learnPassedOn } from '../../sim/load/registry/scenario-secrets.ts';
+import { learnPassedOn } from '../../sim/load/registry/stated-secrets.ts';
 import { saveImported } from '../../sim/pipeline/index.ts';
 import { resolvePrograms } from '../../sim/programs/compose/index.ts';
 import { programConfig } from '../../sim/scenario/schema/programs.ts';

@@ -107,7 +107,7 @@ function project(given: Readonly<Record<string, string>>) {
   return {
     read,
     remove: (name: string) => rmSync(join(cwd, name)),
-    forget: () => rmSync(join(cache, 'schism'), { recursive: true }),
+    cached: () => readdirSync(cache),
     schism: (line: string | readonly string[], code: number, more = {}): string => {
       const args = typeof line === 'string' ? line.split(' ') : line;
       const env = { ...process.env, XDG_CACHE_HOME: cache, STRIPE_KEY: secret('shell'), ...more };
@@ -129,7 +129,7 @@ slow(
   'no file and no output has a secret of a scenario or an env file',
   { timeout: 400_000 },
   () => {
-    const { schism, leaks, read, remove, forget } = project(PROGRAMS);
+    const { schism, leaks, read, remove, cached } = project(PROGRAMS);
     schism('run one.yaml -s 1 -v --out run.msgpack --log log.jsonl --junit run.xml', 1);
     schism(
       'search one.yaml -s 1 -j1 --runs 20 --max-failures 1 ' +
@@ -149,16 +149,18 @@ slow(
     expect(leaks()).toEqual([]);
     // The request has arrived before the failure, so the search for leaks has covered it.
     expect(String(read('run.msgpack'))).toContain('/?token=${secret:API_TOKEN}');
-    expect(String(read('t.yaml'))).toContain('postgres://app:${secret:DATABASE_URL/password1}@db');
+    expect(String(read('t.yaml'))).toContain(
+      'postgres://app:${secret:SCHISM_DATABASE_URL/password1}@db',
+    );
 
-    // Another machine has the secrets of the scenario as long as it has the scenario.
-    forget();
+    // The secrets of the scenario are there as long as the scenario is.
+    expect(cached()).toEqual([]);
     schism('replay t.msgpack', 0);
     remove('config/app.env');
     expect(schism('replay t.msgpack', 4)).toContain('WEBHOOK');
     remove('one.yaml');
     schism('explain t.msgpack', 0);
-    const lacking = schism('replay t.msgpack', 2, { SENTRY_DSN: secret('dsn') });
+    const lacking = schism('replay t.msgpack', 2, { SCHISM_SENTRY_DSN: secret('dsn') });
     expect(lacking).toMatch(/needs the variables .*DB_PASS_PROD/);
     expect(lacking).not.toContain('SENTRY_DSN');
   },
@@ -173,7 +175,8 @@ slow('nor one of the flags and recordings of `try`', { timeout: 400_000 }, () =>
   ];
   const report = schism(['try', ...flags.flat()], 1);
   expect(report).toMatch(/Wrote .*\n.*TEST_SECRET_\d\s+\(value\s+of\s+x-tenant\)/);
-  schism(`replay ${/out\/\S+\.msgpack/.exec(report)?.[0]}`, 0);
+  const lacking = schism(`replay ${/out\/\S+\.msgpack/.exec(report)?.[0]}`, 2);
+  expect(lacking).toContain('SCHISM_TEST_SECRET_1');
   expect(leaks()).toEqual([]);
 });
 

@@ -34,8 +34,6 @@ const textOf = (path: string): string => readFileSync(path, 'utf8');
 beforeEach(() => {
   // The files of 0.15.0 hold only a reference to this secret.
   vi.stubEnv('API_TOKEN', 'made-up-token-92be15');
-  // Other samples state another value for the same test, which the cache of secrets would keep.
-  vi.stubEnv('XDG_CACHE_HOME', newFolder());
   return () => vi.unstubAllEnvs();
 });
 

@@ -2,8 +2,8 @@
 import { existsSync } from 'node:fs';
 import { dirname, relative, resolve } from 'node:path';
 import { codeNamedIn, foreignCode, learnSecretsOf } from '../../load/registry/index.ts';
-import { scenarioOfTrace } from '../../pipeline/index.ts';
-import { filesNamedIn, isWritten, PROGRAMS } from '../../scenario/index.ts';
+import { scenarioOfTrace, unconfirmedSecrets } from '../../pipeline/index.ts';
+import { filesNamedIn, isWritten } from '../../scenario/index.ts';
 import {
   foreignFile,
   omittedText,
@@ -77,11 +77,14 @@ export async function authorizeCode(
     );
   }
   if (files.length > 0) io.note(`loading ${list(files)}\n`);
+  const names = printable(unconfirmedSecrets(trace).join(', '));
+  if (names !== '')
+    io.note(`the trace cannot tell whether its run had today's value of ${names}\n`);
 }
 
 /** A trace of an older release holds its secrets. True if the output must mask them. */
 export async function learnOlderSecrets({ header }: TraceEnds): Promise<boolean> {
-  if (header.protocol !== PROGRAMS || header.engine === packageVersion()) return false;
+  if (header.engine === packageVersion()) return false;
   await learnSecretsOf(header.scenario.text, header.scenario.file);
   return true;
 }

@@ -14,7 +14,7 @@ import { lenient, storyRow } from './lenient.ts';
 import { noteStoredScenario } from './stored-scenario.ts';
 import type { ReplayFlags } from './flags.ts';
 import { count } from '../../report/story/index.ts';
-import { flagsText, openTrace } from '../../pipeline/index.ts';
+import { flagsText, openTrace, withOwnSecrets } from '../../pipeline/index.ts';
 import { authorizeCode, nearestTraces, readTraceFile, wholeTraceOf } from '../input/index.ts';
 import { isFile, quoted, referencesIn, secretOf } from '../../support/io/index.ts';
 import { packageVersion } from '../../support/package/index.ts';
@@ -51,6 +51,7 @@ export async function replayCommand(
     const whole = await wholeTraceOf(path, trace, { ...flags, runsCode: true }, session);
     trace = (whole && reopen(whole)) ?? trace;
   }
+  trace = await withOwnSecrets(trace);
   const other = flags.lenient === true ? null : await otherHost(trace);
   if (other?.isOtherProgram === true) return notReplayed(path, trace, other, flags, session);
   const inspection = flags.inspect === true ? await inspect(trace, flags, session) : null;

@@ -16,7 +16,13 @@ import {
 import { artifactsOf, openTrace, writeArtifacts } from '../../pipeline/index.ts';
 import { recordWholeRun } from '../../play/index.ts';
 import { derivedOwner, inherited, isRepeated, openOrigin } from '../../pipeline/index.ts';
-import { failedInRun, withOrigin } from '../../pipeline/index.ts';
+import {
+  checkerOf,
+  failedInRun,
+  scenarioFileOf,
+  unconfirmedSecrets,
+  withOrigin,
+} from '../../pipeline/index.ts';
 import type { Answer, Regression } from '../../pipeline/index.ts';
 import { keptText, printable, rareNeeds, rareText } from '../../report/index.ts';
 import { count } from '../../report/story/index.ts';
@@ -63,7 +69,8 @@ export async function lenient(
   const rest = whole && world.violation === null ? playWhole(whole, subject.prepare(seed)) : null;
   if (rest !== null) io.note(`${omittedText(trace.footer)}, so its seed was also run to the end\n`);
   const violation = asked ? asked.violation : (rest ?? world).violation;
-  const missing = violation === null ? (missingRules(subject.scenario)?.message ?? null) : null;
+  const missing =
+    violation === null ? (missingRules(subject.scenario)?.message ?? doubtOfSecrets(trace)) : null;
   const isOpen =
     missing !== null || (asked ? asked.outcome !== 'not-found' : !!trace.footer?.omitted && !whole);
   const shown = asked?.trace ?? trace;
@@ -81,7 +88,7 @@ export async function lenient(
     if (neverFailed) io.note(`${NEVER_FAILED}\n`);
     const result = { trace: path, outcome: 'followed', seed, events: performed, hash, violation };
     const answer = asked && {
-      outcome: asked.outcome,
+      outcome: missing !== null && asked.outcome === 'not-found' ? 'untested' : asked.outcome,
       runs: asked.runs,
       trace: asked.path,
       searched: asked.searched ?? 0,
@@ -114,12 +121,21 @@ export async function lenient(
     io.print(rareText(needs, session));
     if (failing) io.print(storyRow(failing.path, session.call));
     if (seen) io.print(seen.text);
-    if (asked?.paths) io.print(`\n${keptText({ ...asked.paths, checkedBy: 'replay' }, session)}`);
+    if (asked?.paths)
+      io.print(`\n${keptText({ ...asked.paths, checkedBy: checkerOf(subject) }, session)}`);
   }
   noteStoredScenario(path, trace, violation === null ? [] : subject.scenario.mutants, session);
   if (violation !== null) return ExitCode.violated;
   if (asked?.outcome === 'cut') return ExitCode.interrupted;
   return isOpen ? ExitCode.inconclusive : ExitCode.ok;
+}
+
+/** A bug may need the very value of a secret, so a run with another one shows no fix. */
+function doubtOfSecrets(trace: Trace): string | null {
+  const names = unconfirmedSecrets(trace);
+  if (names.length === 0 || trace.footer?.violation === null) return null;
+  const why = `the failure was not found again, but it may need another value of ${names.join(', ')}`;
+  return printable(`${why}; to check the fix, run ${scenarioFileOf(trace)} again`);
 }
 
 interface Run {

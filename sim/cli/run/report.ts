@@ -1,4 +1,5 @@
 /** The result of a run as text: the story, the verdicts and follow-up commands. */
+import { checkerOf } from '../../pipeline/index.ts';
 import type { Violation } from '../../engine/index.ts';
 import { noteText, widthOf } from '../../support/io/index.ts';
 import { warningsIn } from '../../pipeline/index.ts';
@@ -98,7 +99,7 @@ export function printResult(
         trace: plan.trace.path,
         scenario: null,
         page,
-        checkedBy: 'replay' as const,
+        checkedBy: checkerOf(plan.open),
       },
     } as const;
     io.print(layOutFailure(parts, session));

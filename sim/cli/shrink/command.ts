@@ -22,6 +22,7 @@ import { removing } from '../../scenario/index.ts';
 import { storyOf, storyText, type Shrunk } from '../../shrink/steps/index.ts';
 import { attempts, ExitCode, Interruption, LiveLine, UsageError } from '../terminal/index.ts';
 import type { Session } from '../terminal/index.ts';
+import { withOwnSecrets } from '../../pipeline/index.ts';
 import { authorizeCode, jobsOf, readTraceFile, wholeNumber } from '../input/index.ts';
 import type { ShrinkFlags } from './flags.ts';
 
@@ -38,8 +39,9 @@ export async function shrinkCommand(
   );
   const jobs = attempts(problems)(() => jobsOf(flags.jobs));
   if (wanted === null || jobs === null) throw new UsageError(problems.join('\n'));
-  const { trace: given } = readTraceFile(path, session, 'shrink');
-  await authorizeCode(given, flags, session);
+  const { trace } = readTraceFile(path, session, 'shrink');
+  await authorizeCode(trace, flags, session);
+  const given = await withOwnSecrets(trace);
   const failure = await failureIn(given);
   if (failure === null) {
     throw new UsageError(

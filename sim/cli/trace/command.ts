@@ -4,6 +4,7 @@
  */
 import { inPieces, maskedValue, maskSecrets, referencesIn } from '../../support/io/index.ts';
 import { printable } from '../../support/values/index.ts';
+import { withOwnSecrets } from '../../pipeline/index.ts';
 import { diffText, diffTraces, PAGES_KEPT, traceInfo } from '../../trace/index.ts';
 import { messagePackParts, reopen, traceShiviz, type Trace } from '../../trace/index.ts';
 import {
@@ -98,7 +99,8 @@ export async function exportCommand(
     const shown = (await learnOlderSecrets(trace)) ? maskedValue : undefined;
     writeWhole(out, FILE_FORMATS[format], messagePackParts(trace, shown), [path]);
   } else {
-    const test = format === 'vitest' ? await traceVitest(trace, out ?? null) : '';
+    const test =
+      format === 'vitest' ? await traceVitest(await withOwnSecrets(trace), out ?? null) : '';
     if (test === null) {
       session.io.note(`${path}: ${NO_TEST}\n`);
       return ExitCode.inconclusive;
@@ -106,7 +108,9 @@ export async function exportCommand(
     const variables = new Set(referencesIn(test).map(({ name }) => name));
     if (variables.size > 0) {
       const names = [...variables].join(', ');
-      session.io.note(`the test has no secrets: set ${names} in the environment or in .env\n`);
+      session.io.note(
+        `the test has no secrets: set ${names} in the environment or in .env, unless its scenario's file states them\n`,
+      );
     }
     const pieces = format === 'vitest' ? [test] : await textOf(trace, textWriters[format]);
     if (out === undefined) await printAll(pieces, format === 'vitest', session);

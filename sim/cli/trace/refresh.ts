@@ -9,6 +9,7 @@ import {
   recordFailure,
   refreshArtifacts,
   withOrigin,
+  withOwnSecrets,
 } from '../../pipeline/index.ts';
 import { recordWholeRun } from '../../play/index.ts';
 import { minimize } from '../../shrink/index.ts';
@@ -48,7 +49,10 @@ export async function refreshCommand(
   const interruption = new Interruption(io, 'the traces refreshed so far are saved');
   try {
     for (const { path, trace } of traces) {
-      const { outcome, text, files } = await refreshed(trace, interruption.signal);
+      const { outcome, text, files } = await refreshed(
+        await withOwnSecrets(trace),
+        interruption.signal,
+      );
       await signalsDelivered();
       // The search for the failure may have been cut short, so its answer means nothing.
       if (interruption.isOn) return ExitCode.interrupted;

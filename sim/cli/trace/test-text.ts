@@ -2,7 +2,12 @@
 import { dirname } from 'node:path';
 import { isCore } from '../../compiled/index.ts';
 import { isClassFile } from '../../load/registry/index.ts';
-import { replacedInDraft, withoutSecrets } from '../../load/registry/index.ts';
+import {
+  referrerOfAll,
+  replacedInDraft,
+  sourcesOf,
+  withoutSecrets,
+} from '../../load/registry/index.ts';
 import { draftOf } from '../../load/run/index.ts';
 import { Draft, moduleNamedIn, setting, stateMachineIn } from '../../scenario/index.ts';
 import { maskSecrets, secretReferrer, writtenPath } from '../../support/io/index.ts';
@@ -25,7 +30,8 @@ export async function traceVitest(trace: Trace, out: string | null): Promise<str
   if (answer.failure === null) return null;
   const { subject, isLost: _, search, ...rest } = known;
   const refer = secretReferrer(publicNames(subject, known.invariant));
-  const changes = replacedInChanges(search?.changes ?? {}, refer);
+  const toSource = referrerOfAll(sourcesOf(draftOf(subject)));
+  const changes = replacedInChanges(search?.changes ?? {}, (text) => refer(toSource(text)));
   const past = { ...rest, search: search && { ...search, changes } };
   const { violation } = answer.failure;
   const stated = withoutSecrets(draftOf(subject).with(setting({ expect: 'holds' })).text);

@@ -139,6 +139,9 @@ function reportText(report: Report, session: Session): string {
     report;
   const sent = Object.keys(requests).length > 0 && { requests };
   const covered = { runs, virtualMs, faults, hits, operations: {}, newStates: null, ...sent };
+  // No trace has the secrets that the flags have given.
+  const checkText = (trace: string): string =>
+    test !== null && test.variables.length > 0 ? test.command : recheckCommand(trace, session);
   const ms = readyMs ?? 0;
   const ready = `Ready after ${ms < 1000 ? `${ms} ms` : `${(ms / 1000).toFixed(1)} s`}.`;
   const lines = [
@@ -151,7 +154,7 @@ function reportText(report: Report, session: Session): string {
       ...rareLines(needs).map((line) => `  ${line}`),
       ...(trace === null ? [] : [paint.dim(`  Explain   ${call} explain ${quoted(trace)}`)]),
       ...(page === null ? [] : [paint.dim(`  Report    ${page}`)]),
-      ...(trace === null ? [] : [`  Check fix ${recheckCommand(trace, session)}`]),
+      ...(trace === null ? [] : [`  Check fix ${checkText(trace)}`]),
     ]),
     ...(verdict.outcome === 'failed' ? reachedLines(report).map((one) => paint.dim(one)) : []),
     ...verdict.reasons.map(

@@ -4,6 +4,7 @@ import { isSimulatorBug } from '../../engine/index.ts';
 import { plainStyle, reportError, table, type Style } from '../../support/io/index.ts';
 import {
   artifactsOf,
+  checkerOf,
   failuresText,
   firstWrongStep,
   withOrigin,
@@ -195,7 +196,7 @@ function saveScenario(run: GeneratedScenario, circumstances: Circumstances): Rep
     failures: [{ ...failure, storyData }],
     found: scenario + foundAgainText(regressionFile),
     rows,
-    paths: paths && { ...paths, checkedBy: 'replay' },
+    paths: paths && { ...paths, checkedBy: checkerOf(subject) },
     notes,
     property: 'base',
   };

@@ -1,7 +1,8 @@
 /** What a test from `schism trace export` calls. */
-import { withSecrets } from '../../load/registry/index.ts';
+import { valuesFor, withSecrets } from '../../load/registry/index.ts';
 import type { ProtocolModule } from '../../load/run/index.ts';
 import { answerText, failuresText, recheck, save, type PastFailure } from '../../pipeline/index.ts';
+import { Draft } from '../../scenario/index.ts';
 import { maskedValue, plainStyle, reportError, resolveSecrets } from '../../support/io/index.ts';
 import { GeneratedScenario } from './generated.ts';
 import { withTestFrames } from './stack.ts';
@@ -21,7 +22,9 @@ export async function assertFixed(
   const subject = module
     ? subjectFrom(text, module)
     : (await GeneratedScenario.open(text, past.seed)).subject;
-  const known = { ...past, search: maskedValue(past.search, resolveSecrets), subject };
+  const valueOf = valuesFor(Draft.of(scenario));
+  const search = maskedValue(past.search, (one) => resolveSecrets(one, valueOf));
+  const known = { ...past, search, subject };
   const answer = await recheck(known);
   const { outcome, failure } = answer;
   if (outcome === 'not-found') return;

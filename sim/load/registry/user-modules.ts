@@ -27,7 +27,7 @@ import { classEntry, entryOf } from './module-entry.ts';
 import type { RuleModules } from '../../rules/index.ts';
 import { ruleModuleOf, rulesIn } from './rule-exports.ts';
 import { loadRuleModules, withNodeRules } from './rule-modules.ts';
-import { learnPassedOn } from './scenario-secrets.ts';
+import { learnPassedOn, learnStated } from './stated-secrets.ts';
 import { withStateMachine } from './state-machine/entry.ts';
 import { limitCalls } from './time-limit.ts';
 
@@ -42,6 +42,7 @@ export async function catalogueFor(
   catalogue: Catalogue,
 ): Promise<Catalogue> {
   learnPassedOn(text);
+  learnStated(Draft.of(text), dirname(file));
   const cluster = programsIn(text);
   if (cluster !== null) return withPrograms(cluster, dirname(file), catalogue);
   return withNodeRules(await withOwnCode(text, file, catalogue), Draft.of(text), dirname(file));

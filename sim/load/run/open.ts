@@ -6,7 +6,9 @@ import type { Catalogue } from '../../scenario/index.ts';
 import { completeText, type Completing } from './complete.ts';
 import { openRepeatable } from './repeatable.ts';
 import { catalogueFor, movedDraft, withSecrets, withServices } from '../registry/index.ts';
-import { readSubject, withDraft, withFields } from './subject.ts';
+import { isScenarioFile, mayStateSecrets, sourcesOf } from '../registry/index.ts';
+import { relativePath } from '../../support/io/index.ts';
+import { changed, draftOf, readSubject, withDraft, withFields } from './subject.ts';
 import type { Opened, Subject } from './subject.ts';
 
 /**
@@ -24,11 +26,19 @@ export async function openScenario(
     completeText(written, { ...options, ...purpose }),
   );
   const late = opened.ok ? lateServersOf(opened.open) : new Map<string, number>();
-  if (late.size === 0) return opened;
+  if (late.size === 0) return namingFile(opened, file);
   // Programs may share a YAML anchor, so the whole section is written anew.
   const draft = Draft.of(text);
   const programs = withReady((draft.at('programs') ?? {}) as Record<string, object>, late);
-  return openAsWritten(draft.with(setting({ programs })).text, file, known);
+  return namingFile(await openAsWritten(draft.with(setting({ programs })).text, file, known), file);
+}
+
+/** What is saved of a scenario lacks its secrets, so it names the file that has them. */
+function namingFile(opened: Opened, file: string): Opened {
+  if (!opened.ok || opened.open.scenario.test !== undefined || !isScenarioFile(file)) return opened;
+  const { open } = opened;
+  if (!mayStateSecrets(open.text) || sourcesOf(draftOf(open)).size === 0) return opened;
+  return { ok: true, open: changed(open, setting({ test: { file: relativePath('.', file) } })) };
 }
 
 /** The port of each server that runs must wait for. Times that a scenario states never move. */

@@ -1,5 +1,5 @@
 /** A validated scenario that can be prepared for any number of runs. */
-import { withKnownSecrets } from '../registry/index.ts';
+import { learnStated, withKnownSecrets } from '../registry/index.ts';
 import { isAbsolute, resolve } from 'node:path';
 import { isCore } from '../../compiled/index.ts';
 import { catalogue, entryOf, limitCalls, withEntry, withStateMachine } from '../registry/index.ts';
@@ -56,6 +56,7 @@ export function subject(
   const written = withPathOfClass(Draft.of(typeof source === 'string' ? source : named(source)));
   const file = `${fileName(protocol ?? 'scenario')}.yaml`;
   const plain = Draft.of(written.source(file).data ?? {});
+  learnStated(plain, '.');
   const known = withNodeRulesNow(withModule(plain, module, loadClass), plain);
   const draft = completed(written, { file, catalogue: known });
   if (!(draft instanceof Draft)) throw unusable(draft);

@@ -5,6 +5,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { isMapping } from '../../engine/index.ts';
+import { referrerToTest, valuesOfTest } from '../../load/registry/index.ts';
 import { draftOf, type Subject } from '../../load/run/index.ts';
 import { migrated, migratedChanges, readSource, writeYaml } from '../../scenario/index.ts';
 import type { Edit } from '../../scenario/index.ts';
@@ -60,7 +61,11 @@ type RegressionFile = z.output<typeof schema>;
 
 export function regressionText(known: Regression, message: string, test: Subject): string {
   const { subject, invariant, kind, seed, course, search, anchors = [] } = known;
-  const refer = secretReferrer(publicNames(test, invariant));
+  const [toTest, toOthers] = [
+    referrerToTest(draftOf(test)),
+    secretReferrer(publicNames(test, invariant)),
+  ];
+  const refer = (text: string): string => toOthers(toTest(text));
   const changes = changesBetween(test, subject);
   const replaced = Object.keys(changes)
     .filter((key) => !OF_RUN.includes(key) && valueAt(test, key) !== undefined)
@@ -107,13 +112,15 @@ export function parseRegression(text: string): RegressionFile {
 
 /** Throws a `UsageError` if the file refers to a variable that is not set. */
 export function editsOf({ changes, replaced }: RegressionFile, test: Subject): Edit[] {
+  const valueOf = valuesOfTest(draftOf(test));
+  const resolve = (text: string): string => resolveSecrets(text, valueOf);
   const applies = (key: string): boolean => {
     if (OF_RUN.includes(key)) return true;
-    const before = maskedValue(replaced[key] ?? null, resolveSecrets);
+    const before = maskedValue(replaced[key] ?? null, resolve);
     const now = migrated(draftOf(test)).at(...key.split('.')) ?? null;
     // Files of 0.5.0 have masks in place of references.
     return isDeepStrictEqual(now, before) || isDeepStrictEqual(maskedValue(now), before);
   };
   const applying = Object.entries(changes).filter(([key]) => applies(key));
-  return asEdits(maskedValue(Object.fromEntries(applying), resolveSecrets));
+  return asEdits(maskedValue(Object.fromEntries(applying), resolve));
 }

@@ -53,6 +53,7 @@ import type { FinallyExamined } from '../explain/harm.ts';
 import { passesWithMoreTime } from '../explain/more-time.ts';
 import { machineNeeds, type ShrunkFailure } from '../../shrink/index.ts';
 import { originOf, withOrigin, type Origin, type TracedFailure } from '../recheck/origin.ts';
+import { checkerOf } from '../saved-secrets.ts';
 import { withTimeline } from './as-scenario.ts';
 import { recordFailure } from './record.ts';
 import type { Target } from '../target.ts';
@@ -298,7 +299,7 @@ export function save(
 /** Writes the files of a failure, and beside them those of the run that is told. */
 export function writeSaved(
   saved: SavedFailure,
-  { scenario }: Subject,
+  subject: Subject,
   place: Place,
   style: Style,
 ): ArtifactPaths | null {
@@ -311,11 +312,10 @@ export function writeSaved(
   // Only the test can evaluate a rule that could not be copied.
   const isInTest =
     /^(?:always|eventually)\//.test(violation.invariant) || violation.invariant === FINAL_CHECK;
-  const canContinue = !isInTest || (scenario.test?.rules.length ?? 0) === 0;
-  const { test } = scenario;
+  const canContinue = !isInTest || (subject.scenario.test?.rules.length ?? 0) === 0;
   return {
     ...paths,
-    checkedBy: test !== undefined && test.rules.length > 0 ? { test: test.file } : 'replay',
+    checkedBy: checkerOf(subject),
     ...(short && { told: short }),
     ...(unfinished && canContinue && { unfinished }),
   };

@@ -1,11 +1,19 @@
 /**
- * Takes the secrets out of a trace, as it is written. Names, faults and hashes stay, because a
- * replay follows them. Only programs read files, so other nodes have only their scenario's secrets.
+ * Takes the secrets out of a trace, as it is written. Names and hashes stay, because a replay
+ * follows them. What a replay performs gets references, and never a mask.
  */
-import { isMapping } from '../../engine/index.ts';
-import { withoutSecrets } from '../../load/registry/index.ts';
-import { PROGRAMS } from '../../scenario/index.ts';
+import { contentHash, isMapping } from '../../engine/index.ts';
+import {
+  mayStateSecrets,
+  referrerOfAll,
+  sourcesOf,
+  withoutSecrets,
+} from '../../load/registry/index.ts';
+import { Draft } from '../../scenario/index.ts';
 import { maskedValue, mayHaveSecrets, secretHider, secretMask } from '../../support/io/index.ts';
+import { referrerOf, sourceText } from '../../support/io/index.ts';
+import { replacedInChanges } from '../recheck/secrets.ts';
+import { changedAt } from '../saved-secrets.ts';
 import { frame, frameHead, frameHeads, FrameType, joinParts, magic } from '../../trace/index.ts';
 import { textHash, traceDecoder, traceEncoder, type Sink } from '../../trace/index.ts';
 import type { Snapshot, TraceEvent, TraceFooter, TraceHeader } from '../../trace/index.ts';
@@ -14,6 +22,8 @@ import type { TracedViolation } from '../../trace/index.ts';
 /** Such a key is the name of a field, even if an env file has the same word. */
 const FIELD = /^[a-z_]{1,15}$/i;
 
+type Sources = ReturnType<typeof sourcesOf>;
+
 export function headerWithoutSecrets(header: TraceHeader): TraceHeader {
   const text = withoutSecrets(header.scenario.text);
   return { ...header, scenario: { ...header.scenario, text, hash: textHash(text) } };
@@ -21,7 +31,8 @@ export function headerWithoutSecrets(header: TraceHeader): TraceHeader {
 
 /** The sink must get whole frames. A frame without a secret keeps its bytes. */
 export function hidingSecrets(sink: Sink): Sink {
-  let names: readonly string[] | null = null;
+  let names: readonly string[] = [];
+  let sources: Sources = new Map();
   return (part) => {
     const [type] = part;
     const payload = part.subarray(frameHead);
@@ -31,13 +42,15 @@ export function hidingSecrets(sink: Sink): Sink {
       const header = traceDecoder().decode(payload) as TraceHeader;
       const hidden = headerWithoutSecrets(header);
       const isSame = hidden.scenario.text === header.scenario.text;
-      if (header.protocol === PROGRAMS || !isSame) names = header.nodes;
+      const { text } = header.scenario;
+      names = header.nodes;
+      if (mayStateSecrets(text)) sources = sourcesOf(Draft.of(text));
       return isSame ? sink(part) : write(hidden);
     }
-    if (names === null || !mayHaveSecrets(payload)) return sink(part);
+    if (sources.size === 0 && !mayHaveSecrets(payload)) return sink(part);
     const value = traceDecoder().decode(payload) as object;
     // A program may have read another env file since the last frame.
-    new Hider(names).inFrame(type, value);
+    new Hider(names, sources).inFrame(type, value);
     write(value);
   };
 }
@@ -57,19 +70,47 @@ class Hider {
   /** Most strings of a frame repeat. */
   private readonly hidden = new Map<string, string>();
 
-  constructor(names: readonly string[]) {
+  private readonly sources: Sources;
+
+  constructor(names: readonly string[], sources: Sources) {
+    this.sources = sources;
     this.hide = secretHider(names);
   }
 
   inFrame(type: number | undefined, value: object): void {
-    if (type === FrameType.footer) this.inViolation((value as TraceFooter).violation);
+    if (type === FrameType.footer) this.inFooter(value as TraceFooter);
     else if (type === FrameType.snapshot) {
       for (const node of (value as Snapshot).nodes) node.state = this.inData(node.state);
     } else for (const event of [value].flat()) this.inEvent(event as TraceEvent);
   }
 
+  private inFooter(footer: TraceFooter): void {
+    const { violation, search, story, omitted } = footer;
+    this.inViolation(violation);
+    if (story) footer.story = maskedValue(story);
+    if (omitted?.whole?.story) omitted.whole.story = maskedValue(omitted.whole.story);
+    if (search) search.changes = replacedInChanges(search.changes, referrerOfAll(this.sources));
+    const files = [...this.sources.values()].flatMap(({ file, ...source }) =>
+      file === undefined
+        ? []
+        : [[sourceText(source), { file, changedAt: changedAt(file) }] as const],
+    );
+    if (files.length > 0) footer.secretFiles ??= Object.fromEntries(files);
+  }
+
+  /** A scripted request may have a secret of the scenario. */
+  private inRequest(event: TraceEvent): void {
+    const refer = referrerOf(this.sources);
+    const fault = maskedValue(event.fault, refer);
+    if (fault === event.fault) return;
+    const faultHash = contentHash(event.fault as object) >>> 0;
+    Object.assign(event, { fault, faultHash, payload: maskedValue(event.payload, refer) });
+    if (event.words !== undefined) event.words = this.inText(refer(event.words));
+  }
+
   /** The frame `start` has some of the same fields. */
   private inEvent(event: TraceEvent): void {
+    if (event.fault?.kind === 'request') this.inRequest(event);
     if (event.kind !== 'fault') {
       if (event.words !== undefined) event.words = this.inText(event.words);
       if ('payload' in event) event.payload = this.inData(event.payload);

@@ -89,7 +89,7 @@ export const scenarioSchema = z
           ),
       })
       .optional()
-      .describe('Written by `simulate`: the test whose failure this scenario reproduces.'),
+      .describe('Written by Schism: the test whose failure this scenario reproduces.'),
     options: z
       .record(z.string(), z.unknown())
       .default({})

@@ -51,15 +51,15 @@ export {
   declareSecrets,
 } from './secrets.ts';
 export { formsOf, knownSecrets, patternOf, rememberSecretFile } from './secrets.ts';
-export { isPassword, rememberSettings } from './secrets.ts';
+export { isPassword, isSecretField, rememberSettings } from './secrets.ts';
 export { credentials, secretMask, secretsAmong } from './secrets.ts';
 export { MOST_BYTES } from './files.ts';
 export { isSecretName, partsOf, secretVariables, type SecretSource } from './secrets.ts';
 export { hideSecrets, resolveSecrets, secretHider, secretReferrer } from './secret-references.ts';
 export { referencesIn, referrerOf, requireSecrets } from './secret-references.ts';
 export { secretOf, sourceText } from './secret-references.ts';
-export { cachedSecrets, cacheSecrets, privateCache } from './secret-cache.ts';
-export { learnSecretsIn, parseDotenv } from './secret-files.ts';
+export { learnSecretsOfCode } from './secrets-of-code.ts';
+export { holdsSecrets, learnSecretsIn, parseDotenv } from './secret-files.ts';
 export { secretsInText } from './secrets-in-text.ts';
 export { leadsOutside, relativePath, writtenPath } from './paths.ts';
 export { NODE_BUILD } from './node-build.ts';

@@ -16,8 +16,7 @@ export class NativeError extends Error {}
 export const shortHash = (value: unknown): string =>
   createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 16);
 
-export const personalCache = (): string =>
-  process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache');
+const personalCache = (): string => process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache');
 
 function cacheFolder(): string {
   const personal = personalCache();

@@ -31,6 +31,8 @@ const MOST_BYTES = 65_536;
 /** The text that each file had when it was last read. */
 const texts = new Map<string, string>();
 
+const holders = new Set<string>();
+
 /** The format of dotenv and Node, which substitute nothing. */
 export function parseDotenv(text: string): Record<string, string> {
   return parseEnv(text) as Record<string, string>;
@@ -53,6 +55,11 @@ function settingsIn(text: string, path: string): [name: string, value: string][]
   return [...values, ...namedSecretsIn(text)].map((one) => [IN_FILE, one.replaceAll('\\n', '\n')]);
 }
 
+export function holdsSecrets(path: string): boolean {
+  learnSecretsIn(path);
+  return holders.has(resolve(path));
+}
+
 /** Call it for each file of the host that a program reads. It ignores code and data. */
 export function learnSecretsIn(given: string): void {
   const path = resolve(given);
@@ -67,7 +74,9 @@ export function learnSecretsIn(given: string): void {
     const variables = isEnv
       ? Object.entries(parseDotenv(text.replace(/^\uFEFF/, '')))
       : settingsIn(text, path);
-    rememberSecrets(secretsAmong(variables));
+    const secrets = secretsAmong(variables);
+    if (secrets.length > 0) holders.add(path);
+    rememberSecrets(secrets);
   } catch {
     // The program cannot read it either.
   }

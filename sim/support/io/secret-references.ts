@@ -71,7 +71,10 @@ export function requireSecrets(sources: readonly SecretSource[], valueOf = secre
   );
   if (lacking.size === 0) return;
   const names = `variable${lacking.size === 1 ? '' : 's'} ${[...lacking].join(', ')}`;
-  throw new UsageError(`the saved failure needs the ${names} from the environment or an env file`);
+  throw new UsageError(
+    `the saved failure needs the ${names} from the environment or an env file, ` +
+      'because Schism stores no secret; or run its test again',
+  );
 }
 
 /** For texts that are only shown or compared later, with `matchesHidden`. No secret stays. */

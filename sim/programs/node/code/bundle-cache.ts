@@ -7,7 +7,7 @@ import { mkdirSync, readdirSync, readFileSync, readlinkSync, renameSync } from '
 import { rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { expectBlocking, learnSecretsIn } from '../../../support/io/index.ts';
+import { credentials, expectBlocking, learnSecretsIn } from '../../../support/io/index.ts';
 import { version } from 'esbuild';
 
 interface Entry<Value> {
@@ -105,8 +105,10 @@ function read<Value>(folder: string, key: string): Entry<Value> | undefined {
 function write(folder: string, key: string, entry: Entry<unknown>): void {
   const unfinished = join(folder, `${key}.${process.pid}`);
   const json = JSON.stringify(entry);
+  // The cache outlives the code that has such a secret in its text.
+  if (credentials().some((secret) => secret.length >= 8 && json.includes(secret))) return;
   attempt(() => {
-    mkdirSync(folder, { recursive: true, ...(folder !== ownFolder && { mode: 0o700 }) });
+    mkdirSync(folder, { recursive: true });
     writeFileSync(unfinished, `${hash(key + json)}\n${json}`);
     renameSync(unfinished, join(folder, key));
     removeOld(folder, key);

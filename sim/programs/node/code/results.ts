@@ -5,7 +5,7 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { expectBlocking, privateCache, secretVariables } from '../../../support/io/index.ts';
+import { expectBlocking, holdsSecrets, maskSecrets } from '../../../support/io/index.ts';
 import type { CachedResult } from '../../../scenario/index.ts';
 import type { Executable } from '../../machine/index.ts';
 import { runtime } from '../runtime.ts';
@@ -54,15 +54,13 @@ export function resultCache(settings: unknown, programs: readonly Executable[]):
       for (const one of ofStandIns) note(withoutFolders(one.files()), one.readAt);
       const newest = ofUser.length > 0 ? ofUser : ofStandIns;
       note(withoutFolders(listRuntime()), Math.min(...newest.map((one) => one.readAt)));
-      // A setup may have stored a secret, and `node_modules` goes into images and shared caches.
-      const folder = secretVariables.all().length > 0 ? privateCache('results') : undefined;
-      store(name, { value, files: [...readAt.keys()] }, (path) => readAt.get(path) ?? 0, folder);
+      // A setup may have stored a secret in any form, and an entry is named by a hash of the settings.
+      if (maskSecrets(name) !== name || [...readAt.keys()].some(holdsSecrets)) return;
+      store(name, { value, files: [...readAt.keys()] }, (path) => readAt.get(path) ?? 0);
     };
     return {
       recall() {
-        const known = isUsable
-          ? ((recall(name) ?? recall(name, privateCache('results'))) as Value | undefined)
-          : undefined;
+        const known = isUsable ? (recall(name) as Value | undefined) : undefined;
         // These programs were slow to start, so their runs will be too.
         if (known !== undefined) expectBlocking();
         return known;
