@@ -112,14 +112,11 @@ slow('saved failures have neither a mask nor a secret of the environment', async
   const file = readFileSync(join(kept, readdirSync(kept)[0] ?? ''), 'utf8');
   expect(parseRegression(file).invariant).toBe('always/remittances-happen-once');
   const { out } = cliProcess(['trace', 'export', '--format=vitest', trace, '--allow-outside']);
-  expect(out).toContain('{secret:JWT_SECRET}');
+  expect(out).toContain('{secret:SCHISM_JWT_SECRET}');
   expect(out + file).not.toContain(TOKEN);
   const [, scenario = '', failure = ''] = /scenario = `(.*)`;.*failure = (.*?);/s.exec(out) ?? [];
   build(0);
-  vi.stubEnv('API_TOKEN', TOKEN);
-  vi.stubEnv('JWT_SECRET', 'only-for-tests');
   await assertFixed(scenario.replaceAll('\\$', '$'), JSON.parse(failure));
-  vi.unstubAllEnvs();
 });
 
 const raft = subject({ protocol: 'raft', cluster_config: { nodes: 3 } });

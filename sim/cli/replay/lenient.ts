@@ -134,7 +134,7 @@ export async function lenient(
 function doubtOfSecrets(trace: Trace): string | null {
   const names = unconfirmedSecrets(trace);
   if (names.length === 0 || trace.footer?.violation === null) return null;
-  const why = `the failure was not found again, but it may need another value of ${names.join(', ')}`;
+  const why = `the failure was not found, but may need another value of ${names.join(', ')}`;
   return printable(`${why}; to check the fix, run ${scenarioFileOf(trace)} again`);
 }
 

@@ -1,6 +1,6 @@
 /**
- * Says where each secret of a scenario comes from, so that a saved run looks for it there. No digest
- * of a value is stored, because anyone could test guesses against it.
+ * Says where each secret of a scenario comes from, so that a saved run looks for it there. No
+ * digest of a value is stored, because anyone could test guesses against it.
  */
 import { readFileSync } from 'node:fs';
 import { Draft } from '../../scenario/index.ts';
@@ -9,7 +9,7 @@ import { leadsOutside, parseDotenv, partsOf, relativePath } from '../../support/
 import { referrerOf, secretOf, sourceText, type SecretSource } from '../../support/io/index.ts';
 import { statedSecrets } from './stated-secrets.ts';
 
-/** Begins the name of a value that a test has stated itself, so that no shell has it by chance. */
+/** Begins the name of a value that a test has stated itself, unlike a variable of any shell. */
 const STATED = 'SCHISM_';
 
 /** `file` is the project's file that has the value. Without one, a test or the shell has it. */
@@ -19,12 +19,12 @@ export type ValueOf = (source: SecretSource) => string | undefined;
 
 const asStated = ({ name, part }: SecretSource): SecretSource => ({ name: STATED + name, part });
 
-/** Traces are shared, so they name no other file, and make Schism read none. */
+/** Traces are shared, so they make Schism read no env file outside the project. */
 const isOfProject = (path: string): boolean =>
   !leadsOutside(relativePath('.', path)) && isFile(path);
 
 export const isScenarioFile = (path: string): boolean =>
-  /\.ya?ml$/i.test(path) && isOfProject(path);
+  /\.ya?ml$/i.test(path) && isFile(path);
 
 export function testFileOf(draft: Draft): string {
   const file = draft.at('test', 'file');

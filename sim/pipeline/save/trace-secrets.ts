@@ -31,7 +31,7 @@ export function headerWithoutSecrets(header: TraceHeader): TraceHeader {
 
 /** The sink must get whole frames. A frame without a secret keeps its bytes. */
 export function hidingSecrets(sink: Sink): Sink {
-  let names: readonly string[] = [];
+  let names: readonly string[] | null = null;
   let sources: Sources = new Map();
   return (part) => {
     const [type] = part;
@@ -47,7 +47,7 @@ export function hidingSecrets(sink: Sink): Sink {
       if (mayStateSecrets(text)) sources = sourcesOf(Draft.of(text));
       return isSame ? sink(part) : write(hidden);
     }
-    if (sources.size === 0 && !mayHaveSecrets(payload)) return sink(part);
+    if (names === null || (sources.size === 0 && !mayHaveSecrets(payload))) return sink(part);
     const value = traceDecoder().decode(payload) as object;
     // A program may have read another env file since the last frame.
     new Hider(names, sources).inFrame(type, value);

@@ -1,7 +1,7 @@
 /**
- * Tells whether Schism has written a file, for every writer. An edit makes the file the user's. So a
- * format with comments ends in a seal, which has the hash of the rest. CSV and JSON have no room for
- * one, and get a mark in their time of modification, which every edit overwrites.
+ * Tells whether Schism has written a file, for every writer. An edit makes the file the user's.
+ * So a format with comments ends in a seal, which has the hash of the rest. CSV and JSON have no
+ * room for one, and get a mark in their time of modification, which every edit overwrites.
  */
 import { readFileSync, statSync, utimesSync } from 'node:fs';
 import { peek } from './files.ts';
@@ -11,7 +11,7 @@ interface Marks {
   readonly comment?: readonly [string, string];
   /** Recognizes a file without a seal. Releases up to 0.14.0 sealed none. */
   readonly shape?: RegExp;
-  /** Nobody edits it, so its shape is enough. */
+  /** It cannot be edited, so its shape is enough. */
   readonly isBinary?: true;
 }
 

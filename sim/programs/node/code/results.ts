@@ -54,7 +54,7 @@ export function resultCache(settings: unknown, programs: readonly Executable[]):
       for (const one of ofStandIns) note(withoutFolders(one.files()), one.readAt);
       const newest = ofUser.length > 0 ? ofUser : ofStandIns;
       note(withoutFolders(listRuntime()), Math.min(...newest.map((one) => one.readAt)));
-      // A setup may have stored a secret in any form, and an entry is named by a hash of the settings.
+      // A setup may have stored a secret in any form, and an entry's name is a hash of `name`.
       if (maskSecrets(name) !== name || [...readAt.keys()].some(holdsSecrets)) return;
       store(name, { value, files: [...readAt.keys()] }, (path) => readAt.get(path) ?? 0);
     };
