@@ -81,7 +81,8 @@ slow('the import and the option of a class are in no file (seed 1)', async () =>
 
 slow('the password of a scripted request is in no file, and is replayed (seed 1)', async () => {
   const request = "{ node: n1, type: put, key: x, value: 'redis://app:Km5-in-a-url@db' }";
-  const keys = `cluster_config: { nodes: 1 }, duration: 1s, faults: [{ at: 500ms, request: ${request} }]`;
+  const faults = `faults: [{ at: 500ms, request: ${request} }]`;
+  const keys = `cluster_config: { nodes: 1 }, duration: 1s, ${faults}`;
   writeFileSync('r.yaml', `{ protocol: raft, ${keys} }`);
   await exits(0, 'run r.yaml -s 1');
   expect(holders('Km5')).toEqual([]);

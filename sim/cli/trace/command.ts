@@ -109,7 +109,8 @@ export async function exportCommand(
     if (variables.size > 0) {
       const names = [...variables].join(', ');
       session.io.note(
-        `the test has no secrets: set ${names} in the environment or in .env, ` + "unless its scenario's file states them\n",
+        `the test has no secrets: set ${names} in the environment or in .env, ` +
+          "unless its scenario's file states them\n",
       );
     }
     const pieces = format === 'vitest' ? [test] : await textOf(trace, textWriters[format]);

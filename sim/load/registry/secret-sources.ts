@@ -23,8 +23,7 @@ const asStated = ({ name, part }: SecretSource): SecretSource => ({ name: STATED
 const isOfProject = (path: string): boolean =>
   !leadsOutside(relativePath('.', path)) && isFile(path);
 
-export const isScenarioFile = (path: string): boolean =>
-  /\.ya?ml$/i.test(path) && isFile(path);
+export const isScenarioFile = (path: string): boolean => /\.ya?ml$/i.test(path) && isFile(path);
 
 export function testFileOf(draft: Draft): string {
   const file = draft.at('test', 'file');
