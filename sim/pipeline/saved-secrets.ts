@@ -1,17 +1,38 @@
 /** Whether a trace gets the secrets that it was recorded with. */
 import { statSync } from 'node:fs';
-import { isScenarioFile, sourcesOf, testFileOf, valuesInFile } from '../load/registry/index.ts';
+import {
+  isScenarioFile,
+  sourcesInEnvFiles,
+  sourcesOf,
+  testFileOf,
+  valuesInFile,
+} from '../load/registry/index.ts';
 import type { ValueOf } from '../load/registry/index.ts';
 import { draftOf, type Subject } from '../load/run/index.ts';
 import type { ArtifactPaths } from '../report/index.ts';
 import { Draft } from '../scenario/index.ts';
 import { referencesIn, secretOf, sourceText, type SecretSource } from '../support/io/index.ts';
-import type { TraceEnds } from '../trace/index.ts';
+import type { TraceEnds, TraceFooter } from '../trace/index.ts';
 import { sourceOf } from './save/edits.ts';
 
 /** Unlike a hash, it says nothing of the content. No tool can set it. */
-export const changedAt = (file: string): number =>
-  statSync(file, { throwIfNoEntry: false })?.ctimeMs ?? 0;
+const changedAt = (file: string): number => statSync(file, { throwIfNoEntry: false })?.ctimeMs ?? 0;
+
+/** What a trace records of the files with its secrets. `readsFiles`: its nodes can read env files. */
+export function secretFilesOf(
+  stated: ReturnType<typeof sourcesOf>,
+  readsFiles: boolean,
+): TraceFooter['secretFiles'] {
+  const sources = [...stated.values()];
+  const others = readsFiles ? sourcesInEnvFiles() : [];
+  const files = [
+    ...others.filter(({ name }) => sources.every((one) => one.name !== name)),
+    ...sources,
+  ].flatMap(({ file, ...source }) =>
+    file === undefined ? [] : [[sourceText(source), { file, changedAt: changedAt(file) }] as const],
+  );
+  return files.length === 0 ? undefined : Object.fromEntries(files);
+}
 
 /** The scenario file that a trace was made from. Older traces may record only its name. */
 export function scenarioFileOf({ header, footer }: TraceEnds): string {
@@ -28,7 +49,7 @@ export function valuesOfTrace(trace: TraceEnds): ValueOf {
   };
 }
 
-/** The variables of its scenario that may have another value now. */
+/** The variables of its scenario and of its env files that may have another value now. */
 export function unconfirmedSecrets({ header, footer }: TraceEnds): string[] {
   const written = footer?.savedBy?.source;
   const isConfirmed = (source: SecretSource): boolean => {
@@ -39,7 +60,10 @@ export function unconfirmedSecrets({ header, footer }: TraceEnds): string[] {
     // A checkout on another machine has other times.
     return file === written?.path && sourceOf(file)?.hash === written.hash;
   };
-  const sources = referencesIn(header.scenario.text).filter((one) => !isConfirmed(one));
+  const ofFiles = Object.keys(footer?.secretFiles ?? {}).map((key) => `\${secret:${key}}`);
+  const sources = referencesIn(header.scenario.text + ofFiles.join()).filter(
+    (one) => !isConfirmed(one),
+  );
   return [...new Set(sources.map(({ name }) => name))];
 }
 

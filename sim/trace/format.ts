@@ -303,7 +303,7 @@ export const footerSchema = z.object({
     })
     .optional(),
   story: storySchema.optional(),
-  /** For each reference of the scenario: the file with its value, and that file's last change. */
+  /** For each secret variable: the file that had its value, and that file's last change. */
   secretFiles: z
     .record(z.string(), z.object({ file: z.string(), changedAt: z.number() }))
     .optional(),

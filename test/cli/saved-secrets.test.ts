@@ -57,6 +57,15 @@ slow.each([
   expect(await exits(3, 'replay t.msgpack --lenient')).toContain('run one.yaml again');
 });
 
+slow('nor after a change of an env file that the program reads itself (seed 1)', async () => {
+  writeFileSync('app.mjs', `process.loadEnvFile('.env'); ${APP}`);
+  writeFileSync('one.yaml', 'programs: { app: { run: ./app.mjs } }\nduration: 100ms');
+  writeFileSync('.env', 'DB_PASSWORD=Km3%of-a-program');
+  await exits(1, 'run one.yaml -s 1');
+  writeFileSync('.env', 'DB_PASSWORD=Km3-of-a-colleague');
+  await exits(3, 'replay out/one-1.msgpack --lenient');
+});
+
 slow('the import and the option of a class are in no file (seed 1)', async () => {
   mkdirSync('sub');
   writeFileSync('sub/secrets.json', '{ "clusterToken": "Km4-Fil3Tok3n-0042" }');

@@ -1,8 +1,10 @@
 /** Opens the scenario files of a command, and collects their problems. */
+import { referencesIn } from '../../support/io/index.ts';
+import { printable } from '../../support/values/index.ts';
 import { catalogue, rememberChosen } from '../../load/registry/index.ts';
 import { openScenario, type Subject } from '../../load/run/index.ts';
 import { withBins, withOptions, type TestOptions } from '../../pipeline/index.ts';
-import { cutTextWarnings, LONGEST_TEXT, type Problem } from '../../scenario/index.ts';
+import { cutTextWarnings, isWritten, LONGEST_TEXT, type Problem } from '../../scenario/index.ts';
 import {
   attempts,
   decodeText,
@@ -30,6 +32,11 @@ async function openChosen(
   if (!opened.ok) return opened;
   await rememberChosen(text, file);
   for (const warning of cutTextWarnings(text, file)) io.note(`warning: ${warning}\n`);
+  const names = [...new Set(referencesIn(text).map(({ name }) => name))].join(', ');
+  if (names !== '' && isWritten(text, ['test']))
+    io.note(
+      `${file} was saved without its secrets, and gets today's value of ${printable(names)}\n`,
+    );
   return opened;
 }
 

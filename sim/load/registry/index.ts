@@ -17,7 +17,13 @@ export { withStateMachine } from './state-machine/entry.ts';
 export { RAFT_EARLY_WARNINGS } from './own-raft.ts';
 export { hasReferences, learnStated, replacedInDraft, WITH_TEXT } from './stated-secrets.ts';
 export { isScenarioFile, referrerOfAll, referrerToTest, sourcesOf } from './secret-sources.ts';
-export { testFileOf, valuesInFile, valuesOfTest, type ValueOf } from './secret-sources.ts';
+export {
+  sourcesInEnvFiles,
+  testFileOf,
+  valuesInFile,
+  valuesOfTest,
+  type ValueOf,
+} from './secret-sources.ts';
 export { learnSecretsOf, mayStateSecrets, valuesFor } from './scenario-secrets.ts';
 export { withKnownSecrets, withoutSecrets, withSecrets } from './scenario-secrets.ts';
 export { limitCalls } from './time-limit.ts';

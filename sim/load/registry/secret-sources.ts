@@ -37,19 +37,31 @@ function statedIn(file: string): Map<string, SecretSource> {
 const variablesIn = (file: string): Record<string, string> =>
   isOfProject(file) ? parseDotenv(readFileSync(file, 'utf8')) : {};
 
-/** The variable of an env file or of the shell that a test has passed on, under any name. */
-function variableWith(secret: string, own: SecretSource): Source | undefined {
-  const ofFiles = knownSecrets().files.flatMap((path) =>
+/** The variables of the env files that this process has read. */
+function variablesOfFiles(): { name: string; value: string; file: string }[] {
+  return knownSecrets().files.flatMap((path) =>
     Object.entries(variablesIn(path)).map(([name, value]) => ({
       name,
       value,
       file: relativePath('.', path),
     })),
   );
+}
+
+/** The variables of env files that hold a credential, which programs may have read themselves. */
+export function sourcesInEnvFiles(): Source[] {
+  const known = new Set(credentials());
+  return variablesOfFiles()
+    .filter(({ value }) => [...partsOf(value).values()].some((part) => known.has(part)))
+    .map(({ name, file }) => ({ name, part: '', file }));
+}
+
+/** The variable of an env file or of the shell that a test has passed on, under any name. */
+function variableWith(secret: string, own: SecretSource): Source | undefined {
   const ofShell = Object.entries(process.env)
     .filter(([name]) => isSecretName(name) || name === own.name || name.startsWith(STATED))
     .map(([name, value = '']) => ({ name, value }));
-  return [...ofFiles, ...ofShell]
+  return [...variablesOfFiles(), ...ofShell]
     .flatMap(({ value, ...rest }) =>
       [...partsOf(value)]
         .filter(([, text]) => text === secret)

@@ -9,11 +9,11 @@ import {
   sourcesOf,
   withoutSecrets,
 } from '../../load/registry/index.ts';
-import { Draft } from '../../scenario/index.ts';
+import { Draft, PROGRAMS } from '../../scenario/index.ts';
 import { maskedValue, mayHaveSecrets, secretHider, secretMask } from '../../support/io/index.ts';
-import { referrerOf, sourceText } from '../../support/io/index.ts';
+import { referrerOf } from '../../support/io/index.ts';
 import { replacedInChanges } from '../recheck/secrets.ts';
-import { changedAt } from '../saved-secrets.ts';
+import { secretFilesOf } from '../saved-secrets.ts';
 import { frame, frameHead, frameHeads, FrameType, joinParts, magic } from '../../trace/index.ts';
 import { textHash, traceDecoder, traceEncoder, type Sink } from '../../trace/index.ts';
 import type { Snapshot, TraceEvent, TraceFooter, TraceHeader } from '../../trace/index.ts';
@@ -33,6 +33,7 @@ export function headerWithoutSecrets(header: TraceHeader): TraceHeader {
 export function hidingSecrets(sink: Sink): Sink {
   let names: readonly string[] | null = null;
   let sources: Sources = new Map();
+  let readsFiles = false;
   return (part) => {
     const [type] = part;
     const payload = part.subarray(frameHead);
@@ -44,6 +45,7 @@ export function hidingSecrets(sink: Sink): Sink {
       const isSame = hidden.scenario.text === header.scenario.text;
       const { text } = header.scenario;
       names = header.nodes;
+      readsFiles = header.protocol === PROGRAMS;
       if (mayStateSecrets(text)) sources = sourcesOf(Draft.of(text));
       return isSame ? sink(part) : write(hidden);
     }
@@ -51,6 +53,8 @@ export function hidingSecrets(sink: Sink): Sink {
     const value = traceDecoder().decode(payload) as object;
     // A program may have read another env file since the last frame.
     new Hider(names, sources).inFrame(type, value);
+    const files = type === FrameType.footer ? secretFilesOf(sources, readsFiles) : undefined;
+    if (files !== undefined) (value as TraceFooter).secretFiles ??= files;
     write(value);
   };
 }
@@ -69,7 +73,6 @@ class Hider {
   private readonly hide: (text: string) => string;
   /** Most strings of a frame repeat. */
   private readonly hidden = new Map<string, string>();
-
   private readonly sources: Sources;
 
   constructor(names: readonly string[], sources: Sources) {
@@ -90,12 +93,6 @@ class Hider {
     if (story) footer.story = maskedValue(story);
     if (omitted?.whole?.story) omitted.whole.story = maskedValue(omitted.whole.story);
     if (search) search.changes = replacedInChanges(search.changes, referrerOfAll(this.sources));
-    const files = [...this.sources.values()].flatMap(({ file, ...source }) =>
-      file === undefined
-        ? []
-        : [[sourceText(source), { file, changedAt: changedAt(file) }] as const],
-    );
-    if (files.length > 0) footer.secretFiles ??= Object.fromEntries(files);
   }
 
   /** A scripted request may have a secret of the scenario. */

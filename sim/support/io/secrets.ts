@@ -108,7 +108,9 @@ export function secretsAmong(
 
 function rememberVariable(name: string, value: string, secrets: readonly string[]): void {
   if (!/^[\w.-]+$/.test(name)) return;
-  secretVariables.values.set(name, value);
+  // The environment is read anew each time, because a test may change it.
+  if (process.env[name] === value) secretVariables.values.delete(name);
+  else secretVariables.values.set(name, value);
   // Of equal parts, the first has the plainest key.
   for (const [part, text] of [...partsOf(value)].toReversed()) {
     if (secrets.includes(text)) sources.set(text, { name, part });

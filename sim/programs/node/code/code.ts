@@ -10,7 +10,7 @@ import { cached } from './bundle-cache.ts';
 import { instrument, type Site } from '../coverage/index.ts';
 import type { Program, Source, Sources } from '../inside/running.ts';
 import type { Realm } from '../realm.ts';
-import { asHost } from '../runtime.ts';
+import { asHost, noteRead } from '../runtime.ts';
 import { BundleError } from '../../machine/index.ts';
 import { observePath, withHiddenImports, type Text } from './build.ts';
 import { BUNDLER_URL, bundleWaiting, bundleWhole, type WaitingImports } from './bundle.ts';
@@ -305,6 +305,7 @@ export class Code implements Sources {
     if (ready !== undefined) return ready;
     const bytes = readFileSync(path);
     const value = valueOf(extname(path), bytes);
+    if (value !== null) noteRead(path);
     if (value !== null) return { code: `module.exports = ${value};` };
     const code = bytes.toString().replace(/^#!/, '//');
     // Node treats any unknown extension as CommonJS, as in .sequelizerc.
