@@ -177,6 +177,7 @@ slow('nor one of the flags and recordings of `try`', { timeout: 400_000 }, () =>
   expect(report).toMatch(/Wrote .*\n.*TEST_SECRET_\d\s+\(value\s+of\s+x-tenant\)/);
   const lacking = schism(`replay ${/out\/\S+\.msgpack/.exec(report)?.[0]}`, 2);
   expect(lacking).toContain('SCHISM_TEST_SECRET_1');
+  expect(report).not.toContain('--lenient');
   expect(leaks()).toEqual([]);
 });
 

@@ -1,5 +1,6 @@
 /** A saved run gets its own secrets, or says that it may not. All secrets are made up. */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterEach, beforeEach, expect, vi } from 'vitest';
 import { simulate } from '../../sim/index.ts';
 import { slow } from '../helpers/slow.ts';
@@ -8,8 +9,10 @@ import { savedFolders, typed } from './saved-folder.ts';
 beforeEach(savedFolders());
 afterEach(() => vi.unstubAllEnvs());
 
-const holders = (text: string, folder = 'out'): string[] =>
-  readdirSync(folder).filter((name) => readFileSync(`${folder}/${name}`).includes(text));
+const holders = (text: string): string[] =>
+  readdirSync('out', { recursive: true, withFileTypes: true })
+    .filter((one) => one.isFile() && readFileSync(join(one.parentPath, one.name)).includes(text))
+    .map(({ name }) => name);
 
 async function exits(code: number, command: string): Promise<string> {
   const ran = await typed(command);
@@ -83,6 +86,7 @@ slow('the import and the option of a class are in no file (seed 1)', async () =>
   const keys = 'cluster_config: { nodes: 3 }, options: { api_key: Km4-Opt1onK3y }';
   writeFileSync('sub/c.yaml', `{ protocol: ./node.mjs, ${keys} }`);
   await exits(1, 'search sub/c.yaml -s 1 -j1 --max-failures 1');
+  await exits(1, 'campaign start sub/c.yaml -s 1 -j1 --runs 1 --store out/store');
   expect(holders('Km4')).toEqual([]);
   await exits(0, 'replay out/c-1.msgpack');
   await exits(0, 'run out/c-1.yaml --no-trace');

@@ -1,4 +1,5 @@
 /** Runs `schism try`, and prints its progress and its result. */
+import { savedTrace, unconfirmedSecrets } from '../../pipeline/index.ts';
 import { maskSecrets } from '../../support/io/index.ts';
 import { integerSeed, outcomeText } from '../../pipeline/index.ts';
 import { rareLines, recheckCommand } from '../../report/index.ts';
@@ -139,9 +140,11 @@ function reportText(report: Report, session: Session): string {
     report;
   const sent = Object.keys(requests).length > 0 && { requests };
   const covered = { runs, virtualMs, faults, hits, operations: {}, newStates: null, ...sent };
-  // No trace has the secrets that the flags have given.
-  const checkText = (trace: string): string =>
-    test !== null && test.variables.length > 0 ? test.command : recheckCommand(trace, session);
+  const checkText = (trace: string): string => {
+    const saved = savedTrace(trace);
+    const needsTest = saved !== null && unconfirmedSecrets(saved).length > 0;
+    return needsTest && test !== null ? test.command : recheckCommand(trace, session);
+  };
   const ms = readyMs ?? 0;
   const ready = `Ready after ${ms < 1000 ? `${ms} ms` : `${(ms / 1000).toFixed(1)} s`}.`;
   const lines = [

@@ -3,7 +3,8 @@ import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { learnSecretsOf, withoutSecrets } from '../../load/registry/index.ts';
 import { traceWithoutSecrets } from '../../pipeline/index.ts';
-import { isFile, maskedValue, secretHider } from '../../support/io/index.ts';
+import { isFile } from '../../support/io/index.ts';
+import { forReports } from './targets.ts';
 import { engineCode } from './code.ts';
 import { readJournal } from './journal.ts';
 import type { Entry, Kept, Target } from './records.ts';
@@ -34,7 +35,5 @@ export function entryWithoutSecrets(entry: Entry): Entry {
 
 export function targetWithoutSecrets(target: Target): Target {
   const { scenario } = target;
-  if (scenario?.programs === undefined) return target;
-  const programs = maskedValue(scenario.programs, secretHider(Object.keys(scenario.programs)));
-  return { ...target, scenario: { ...scenario, programs } };
+  return scenario ? { ...target, scenario: forReports(scenario) } : target;
 }

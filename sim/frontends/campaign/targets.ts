@@ -2,6 +2,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { boundsText, expectsViolation, searchFor } from '../../pipeline/index.ts';
+import { WITH_TEXT } from '../../load/registry/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { nodeKindOf, type Scenario } from '../../scenario/index.ts';
 import { maskedValue, secretHider } from '../../support/io/index.ts';
@@ -47,11 +48,13 @@ export function yamlIn(folder: string): string[] {
   });
 }
 
+const OF_PROGRAMS = ['programs', 'setup', 'compose', 'maelstrom'];
+
 /** The manifest's copy of a scenario, which never runs. */
-function forReports(scenario: Scenario): Scenario {
-  if (scenario.programs === undefined) return scenario;
-  const { programs, setup, compose, maelstrom, faults } = scenario;
-  const hide = secretHider(Object.keys(programs));
-  const hidden = maskedValue({ programs, setup, compose, maelstrom, faults }, hide);
-  return { ...scenario, ...(hidden as Partial<Scenario>) };
+export function forReports(scenario: Scenario): Scenario {
+  const hide = secretHider(Object.keys(scenario.programs ?? {}));
+  const hidden = Object.entries(scenario)
+    .filter(([key]) => WITH_TEXT.test(key) || OF_PROGRAMS.includes(key))
+    .map(([key, value]) => [key, maskedValue(value, hide)]);
+  return { ...scenario, ...(Object.fromEntries(hidden) as Partial<Scenario>) };
 }
