@@ -11,13 +11,15 @@ const folder = temporaryFolder();
 const at = (name: string) => join(folder, name);
 const read = (name: string) => readFileSync(at(name), 'utf8');
 
+const BUY = "await (await fetch('http://api/buy')).text(); ";
+
 /** A client whose code ends with `rest`, and its server. Returns the scenario's path. */
 function scenario(name: string, rest: string): string {
   writeFileSync(
     at('api.cjs'),
     "require('http').createServer((_, out) => out.end('sold')).listen(80); console.log('up');",
   );
-  writeFileSync(at(`${name}.mjs`), `await (await fetch('http://api/buy')).text(); ${rest}`);
+  writeFileSync(at(`${name}.mjs`), BUY + rest);
   const app = {
     run: `./${name}.mjs`,
     args: ['--password', 'open-sesame'],
@@ -110,7 +112,7 @@ slow(
       ['throw 1', 1],
       ['', 0],
     ] as const) {
-      scenario('edited', `console.log('stock is', 6 * 7); ${rest}`);
+      writeFileSync(at('edited.mjs'), `${BUY}console.log('stock is', 6 * 7); ${rest}`);
       const again = cliProcess([
         'replay',
         at('edited.msgpack'),

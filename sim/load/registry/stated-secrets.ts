@@ -71,11 +71,16 @@ function fieldsIn(value: unknown, name = ''): [name: string, value: string][] {
 }
 
 /** Learns the secrets of scripted requests, and of a class or a module with its options. */
-export function learnStated(draft: Draft, folder: string): void {
+export function learnStated(draft: Draft, folder: string, hasModule = false): void {
   const modules = ['protocol', 'state_machine'].flatMap((key) => pathAt(draft, key) ?? []);
   for (const name of modules) learnSecretsOfCode(resolve(folder, name));
   // The options of a built-in protocol have only Schism's own words.
-  const keys = ['faults', 'schedule', 'calls', ...(modules.length > 0 ? ['options'] : [])];
+  const keys = [
+    'faults',
+    'schedule',
+    'calls',
+    ...(hasModule || modules.length > 0 ? ['options'] : []),
+  ];
   const fields = keys.flatMap((key) => fieldsIn(draft.at(key)));
   rememberSettings(
     fields.filter(([name, value]) => isSecretField(name, value)),

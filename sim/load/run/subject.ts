@@ -56,7 +56,7 @@ export function subject(
   const written = withPathOfClass(Draft.of(typeof source === 'string' ? source : named(source)));
   const file = `${fileName(protocol ?? 'scenario')}.yaml`;
   const plain = Draft.of(written.source(file).data ?? {});
-  learnStated(plain, '.');
+  learnStated(plain, '.', module !== undefined);
   const known = withNodeRulesNow(withModule(plain, module, loadClass), plain);
   const draft = completed(written, { file, catalogue: known });
   if (!(draft instanceof Draft)) throw unusable(draft);

@@ -4,12 +4,13 @@
  */
 import { contentHash, isMapping } from '../../engine/index.ts';
 import {
+  catalogue,
   mayStateSecrets,
   referrerOfAll,
   sourcesOf,
   withoutSecrets,
 } from '../../load/registry/index.ts';
-import { Draft, PROGRAMS } from '../../scenario/index.ts';
+import { Draft, moduleNamedIn, PROGRAMS, stateMachineIn } from '../../scenario/index.ts';
 import { maskedValue, mayHaveSecrets, secretHider, secretMask } from '../../support/io/index.ts';
 import { referrerOf } from '../../support/io/index.ts';
 import { replacedInChanges } from '../recheck/secrets.ts';
@@ -44,9 +45,12 @@ export function hidingSecrets(sink: Sink): Sink {
       const hidden = headerWithoutSecrets(header);
       const isSame = hidden.scenario.text === header.scenario.text;
       const { text } = header.scenario;
-      names = header.nodes;
       readsFiles = header.protocol === PROGRAMS;
       if (mayStateSecrets(text)) sources = sourcesOf(Draft.of(text));
+      // A built-in protocol has only the secrets of its scenario.
+      const module = moduleNamedIn(text) ?? stateMachineIn(text);
+      const isBuiltIn = module === null && catalogue.protocols.has(header.protocol);
+      if (readsFiles || !isBuiltIn || !isSame) names = header.nodes;
       return isSame ? sink(part) : write(hidden);
     }
     if (names === null || (sources.size === 0 && !mayHaveSecrets(payload))) return sink(part);
