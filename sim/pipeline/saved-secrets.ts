@@ -18,7 +18,7 @@ import { sourceOf } from './save/edits.ts';
 /** Unlike a hash, it says nothing of the content. No tool can set it. */
 const changedAt = (file: string): number => statSync(file, { throwIfNoEntry: false })?.ctimeMs ?? 0;
 
-/** What a trace records of the files with its secrets. `readsFiles`: its nodes can read env files. */
+/** What a trace records of the files with its secrets. Programs may read env files themselves. */
 export function secretFilesOf(
   stated: ReturnType<typeof sourcesOf>,
   readsFiles: boolean,
