@@ -19,14 +19,15 @@ const TIER_FOLDERS = ['test', 'test/outside'];
 
 const RELATIVE_PATH = /(?<=')\.\.?\/[^'\n]+(?=')/g;
 
-/** `path`, and the modules that name it by a relative path, directly or through others. */
+/** `path`, and the modules that have it in a string, directly or through others. */
 function usersOf(path: string, { modules }: Checkout): Set<string> {
   const users = new Set([path]);
   for (const used of users) {
     for (const [module, text] of modules) {
       if (!text.includes(posix.basename(used))) continue;
       const named = text.match(RELATIVE_PATH) ?? [];
-      if (named.some((one) => posix.join(module, '..', one) === used)) users.add(module);
+      const isRelative = named.some((one) => posix.join(module, '..', one) === used);
+      if (isRelative || text.includes(`'${used}'`)) users.add(module);
     }
   }
   return users;

@@ -114,6 +114,7 @@ export const TESTS: Readonly<Record<string, readonly string[]>> = {
   'test/bench/': [],
   'test/helpers/': ['scripts/'],
   'test/outside/fresh-helpers.ts': ['outside/phases.outside.ts'],
+  'test/outside/go-raft/': ['outside/go-raft.outside.ts'],
   'test/outside/setup.ts': ['outside/install/package.outside.ts'],
   'test/soak/': ['draw/'],
 };

@@ -42,6 +42,7 @@ const small = {
   modules: new Map([
     ['test/history/a.test.ts', "import '../raft/outer.ts';"],
     ['test/invariants/a.test.ts', "import './inner.ts';"],
+    ['test/raft/a.test.ts', "spawn('node', ['test/child.ts']);"],
     ['test/raft/outer.ts', "import './inner.ts';"],
   ]),
 };
@@ -51,6 +52,7 @@ test.each([
   ['protocols/raft/README.md', ['readme/a']],
   ['test/raft/b.test.ts', ['raft/b']],
   ['test/raft/inner.ts', ['history/a']],
+  ['test/child.ts', ['raft/a']],
   ['test/raft/data/new.yaml', ['raft/a', 'raft/b']],
 ])('a change of %s runs %j, and the tests of the style', (path, names) => {
   const testFiles = [...names, 'tidy/a'].map((name) => `test/${name}.test.ts`);
