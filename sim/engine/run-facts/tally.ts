@@ -78,8 +78,11 @@ function fieldsIn(json: string): unknown {
 
 function textsOf(tally: Readonly<Tally>, kind: keyof Values): [text: string, count: number][] {
   const start = `${kind} `;
-  return Object.entries(tally)
-    .filter(([fact, count]) => count > 0 && fact.startsWith(start))
+  // `Object.entries` takes four times as long, and a verdict asks for many kinds.
+  return Object.keys(tally)
+    .filter((fact) => fact.startsWith(start))
+    .map((fact): [string, number] => [fact, tally[fact as RunFact] ?? 0])
+    .filter(([, count]) => count > 0)
     .toSorted(([a, m], [b, n]) => n - m || (a < b ? -1 : 1))
     .map(([fact, count]) => [fact.slice(start.length), count]);
 }
