@@ -6,6 +6,8 @@ import { classProject } from '../classes/project.ts';
 import { slow } from '../helpers/slow.ts';
 
 const { folder, search } = classProject();
+// In CommonJS, the glue's import of Schism would make tsx compile and load all the sources again.
+writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
 const [raft, glue] = ['raft', 'node'].map((name) =>
   readFileSync(`test/examples/consensus/${name}.ts`, 'utf8'),
 ) as [string, string];
