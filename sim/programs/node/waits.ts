@@ -243,8 +243,9 @@ export const isOwn = (frame: Frame | null | undefined): frame is Frame =>
 export function frameOf(site: NodeJS.CallSite): Frame | null {
   const file = site.getFileName() ?? '';
   const place = sourcePlace(file, site.getLineNumber() ?? 1, site.getColumnNumber() ?? 1);
+  if (place === null) return null;
   const owner = `${file}:${site.getEnclosingLineNumber()}:${site.getEnclosingColumnNumber()}`;
-  return place === null ? null : { place: place.replace(/:\d+$/, ''), owner };
+  return { place: place.replace(/:\d+$/, ''), owner };
 }
 
 /** The callers of `above`. */
