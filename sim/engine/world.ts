@@ -323,13 +323,18 @@ class Cluster implements World {
     let next = 0;
     takeSteps(this.protocol, () => {
       if (next < this.nodes.length) this.start(next);
-      return ++next < this.nodes.length;
+      else this.afterStarts();
+      return next++ < this.nodes.length;
     });
+    if (this.isStarting) advanceStartup(this);
+  }
+
+  /** It is a step, or each call of a user's function would start a time limit of its own. */
+  private afterStarts(): void {
     startClients(this, this.clientActions);
     this.watchers = createWatchers(this.config.invariants, this);
     checkAtStart(this);
     this.shows?.afterEvent(this, -1);
-    if (this.isStarting) advanceStartup(this);
   }
 
   /** Removes an event from the schedule. A timer event gets its current deadline and cause. */

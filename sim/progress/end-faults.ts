@@ -1,5 +1,5 @@
 /** The beginning of a check of progress: the last losses, and then the end of all faults. */
-import { endSearchFaults, type FaultAction, type World } from '../engine/index.ts';
+import { endSearchFaults, takeSteps, type FaultAction, type World } from '../engine/index.ts';
 import { driftBoundOf, FAST_CLOCK_PPM, Rng } from '../faults/index.ts';
 import { inFlight, loseMessages } from './losses.ts';
 import type { Plan } from './plan.ts';
@@ -45,7 +45,12 @@ export function endFaults(
 }
 
 export function perform(world: World, fault: FaultAction): void {
-  if (world.violation === null) world.perform(world.scheduleFault(world.now, fault));
+  if (world.violation !== null) return;
+  // Outside a step, each call of a user's invariant would start a time limit of its own.
+  takeSteps(world.protocol, () => {
+    world.perform(world.scheduleFault(world.now, fault));
+    return false;
+  });
 }
 
 function othersThan(world: World, core: readonly number[]): number[] {
