@@ -22,12 +22,19 @@ function release(stages: readonly string[], failing = '') {
   const { status, stdout } = spawnSync(join(ci, 'release'), stages, { env, encoding: 'utf8' });
   const commands = stdout.match(/(?<=^started ).*/gm) ?? [];
   const started = commands.map((line) =>
-    line.replace(/^run --silent soak -- (?:--amount \d+ )?/, ''),
+    line.replace(/^run --silent (?:soak|bench) -- (?:--amount \d+ )?/, ''),
   );
   return { status, started, failed: stdout.match(/^\w+(?= FAILED)/gm) ?? [] };
 }
 
-const ALL = ['--all', 'clean judged', 'raft multi-paxos pbft', 'checkers', 'mutants'];
+const ALL = [
+  '--all',
+  'clean judged',
+  'raft multi-paxos pbft',
+  'checkers',
+  'mutants',
+  'finds --check',
+];
 
 test('it runs every stage once', () => {
   expect(release([])).toEqual({ status: 0, started: ALL, failed: [] });
@@ -37,6 +44,7 @@ test.each([
   ['tests', '--all'],
   ['draw', 'judged'],
   ['mutants', 'mutants'],
+  ['finds', '--check'],
 ])('it fails if the stage %s does, and still runs the others', (stage, failing) => {
   expect(release([], failing)).toEqual({ status: 1, started: ALL, failed: [stage] });
 });
