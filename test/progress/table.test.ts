@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { isEventual } from '../../sim/engine/index.ts';
 import * as memberChecks from '../../sim/progress/members/checks.ts';
 import { invariants } from '../../sim/load/registry/index.ts';
+import { runsToFind } from '../helpers/finds.ts';
 import { slow } from '../helpers/slow.ts';
 import type { Flaw } from './broken.ts';
 import { subjectFor, toldByRun, toldBySearch } from './play.ts';
@@ -12,6 +13,8 @@ const LOSS = { network_assumptions: { loss: 0.2 } };
 /** No protocol with timeouts need make progress while this lasts. */
 const LASTING_DELAY = { delay: { median: '5s' } };
 const RUNS = 12;
+/** Most stalls show in the first run, and the rarest in one of 25. */
+const RUNS_TO_STALL = runsToFind(25);
 
 test('every check of progress has a row', () => {
   const builtIn = invariants().filter(({ invariant }) => isEventual(invariant));
@@ -43,7 +46,7 @@ describe.each(Object.entries(ROWS))('%s', (name, row) => {
   });
 
   slow('a silent stall fails a search', async () => {
-    expect(await search('silent')).toBe(violation);
+    expect(await search('silent', {}, RUNS_TO_STALL)).toBe(violation);
   });
 
   slow('a flooding stall fails, or its limit is told', async () => {
@@ -54,7 +57,7 @@ describe.each(Object.entries(ROWS))('%s', (name, row) => {
 
   slow('a stall under loss fails', async () => {
     expect(await run('silent', LOSS)).toBe(violation);
-    expect(await search('silent', LOSS)).toBe(violation);
+    expect(await search('silent', LOSS, RUNS_TO_STALL)).toBe(violation);
   });
 
   slow('an excused stall is told', async () => {

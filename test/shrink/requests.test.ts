@@ -4,8 +4,8 @@ import { catalogue } from '../../sim/load/registry/index.ts';
 import { openAsWritten } from '../../sim/load/run/index.ts';
 import { failureOf, recordFailure, searchOf } from '../../sim/pipeline/index.ts';
 import { minimize } from '../../sim/shrink/minimize.ts';
-import { explore } from '../../sim/search/index.ts';
 import { readTrace, runScenario } from '../../sim/trace/index.ts';
+import { finds, runsToFind } from '../helpers/finds.ts';
 import { slow } from '../helpers/slow.ts';
 import { opened, recorded } from '../viewer/examples.ts';
 
@@ -43,7 +43,7 @@ test('a request in flight arrives only by its step', async () => {
 });
 
 slow.each(['pbft-cert-ignores-digest', 'pbft-preprepare-twice', 'pbft-null-digest'])(
-  'each failure of %s has a scenario that reproduces it (seeds 2 to 4)',
+  'each failure of %s has a scenario that reproduces it (seeds from 1)',
   async (mutant) => {
     const text = `protocol: pbft
 options: { checkpoint_interval: 2, max_batch: 1 }
@@ -54,9 +54,9 @@ mutants: [${mutant}]`;
     const searched = await openAsWritten(text, 'pbft.yaml', catalogue);
     assert(searched.ok);
     let hasKeptNumber = false;
-    for (const seed of ['2', '3', '4']) {
-      const { found } = explore(searchOf(searched.open, { seed }), { runs: 2000 });
-      assert(found !== null);
+    // Three failures, and more until one has a request that keeps its number, as about half do.
+    for (let seed = 1; seed <= (hasKeptNumber ? 3 : runsToFind(2)); seed++) {
+      const found = finds(searchOf(searched.open, { seed: String(seed) }), { meanRuns: 200 });
       const kept = recordFailure(await minimize(failureOf(searched.open, found), {}));
       assert(kept?.hasSchedule === true, `seed ${seed} has a scenario`);
       hasKeptNumber ||= kept.trace.events.some(

@@ -57,9 +57,12 @@ test('the guide leads from a class to a failing property and its replay', async 
     const end = example.indexOf('\n');
     expect(project.read(example.slice('// '.length, end))).toContain(example.slice(end + 1));
   }
+  const printed = project.read('consensus/raft.test.ts');
   project.shorten('consensus/raft.test.ts', 40);
   expect(await project.run(runTests)).toContain('2 passed (2)');
 
+  // The property stops at its failure, so it gets all the values that the page gives it.
+  project.write('consensus/raft.test.ts', printed);
   const file = 'consensus/raft.ts';
   project.write(
     file,

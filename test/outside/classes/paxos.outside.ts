@@ -17,9 +17,12 @@ test('the recipe passes a right Paxos, and finds a promise that is not stored', 
   project.write('paxos/paxos.test.ts', quoted('consensus/raft.test.ts', 'docs/your-class.md'));
   project.edit('paxos/paxos.test.ts', './consensus/node.ts', './paxos/node.ts');
   project.edit('paxos/paxos.test.ts', / *workload: .*\n/, '');
+  const printed = project.read('paxos/paxos.test.ts');
   project.shorten('paxos/paxos.test.ts', 20);
   expect(await project.run('npx --no vitest run paxos')).toContain('2 passed (2)');
 
+  // The property stops at its failure, so it gets all the values that the page gives it.
+  project.write('paxos/paxos.test.ts', printed);
   project.write('paxos/paxos.ts', paxos.replace("this.has('promise-not-stored')", 'true'));
   const failed = unfolded(await project.run('npx --no vitest run paxos -t 3', 1));
   expect(failed).toContain('forgets its promise');

@@ -9,7 +9,7 @@ const [builtInCluster = '', property = '', ownCluster = ''] = blocks(page, 'ts')
 const [votesTwice = ''] = blocks(page, 'js');
 const [install = '', runTests = ''] = blocks(page, 'sh');
 const [report = ''] = blocks(page, 'text');
-/** The Raft that votes twice fails within these. */
+/** The values of a property that passes. */
 const RUNS = 20;
 
 /** The commands of the first page, without those that install the package. */
@@ -86,7 +86,10 @@ test('the first property judges four Rafts', async () => {
   expect(idle).toContain('Error: inconclusive');
 
   save(votesTwice);
+  // The property stops at its failure, so it gets all the values that the page gives it.
+  save(property);
   const failed = await project.run(runTests, 1);
+  save(shortened(property, RUNS));
   expect(failed).toContain('1 failed (1)');
   expect(unfolded(failed)).toMatch(/n1 becomes leader of term 1.*n2 becomes leader of term 1/);
   expectExcerpt(page, report, failed);

@@ -88,11 +88,12 @@ test('a limit in added time is noted in every repetition of the run that counts'
 });
 
 slow.each([
-  [0.02, false, 'passed checker-gave-up'],
-  [0.02, true, 'inconclusive checker-gave-up'],
-  [0, true, 'passed'],
-])('a causal store with %d deletes under strict %s: %s', async (deletes, strict, expected) => {
-  expect(await cell(causalStore(deletes, { strict }))).toBe(expected);
+  // A third of these runs are undecided. A pass needs at most half, and a few runs may exceed that.
+  [0.01, false, 'passed checker-gave-up', 100],
+  [0.02, true, 'inconclusive checker-gave-up', 16],
+  [0, true, 'passed', 16],
+])('a causal store with %d deletes under strict %s: %s', async (deletes, strict, told, runs) => {
+  expect(await cell(causalStore(deletes, { strict }, runs))).toBe(told);
 });
 
 slow('a history of programs that `causal` cannot decide is told with its reason', async () => {

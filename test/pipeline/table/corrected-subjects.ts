@@ -1,14 +1,17 @@
 /** Subjects that once got a wrong verdict, each beside its twin with the opposite behaviour. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { runsToFind } from '../../helpers/finds.ts';
 import { withSlashes } from '../../helpers/paths.ts';
 import type { ProgramTest } from './corrected-programs.ts';
 import { tickets } from './sources.ts';
 import type { Subject } from './subjects.ts';
 
 const RUNS = 16;
-/** Few runs end with a node down, which the wrong roll call needs. */
-export const ROLL_CALL_RUNS = 64;
+/** One run in this many ends with a node down, which a wrong roll call needs. */
+const MEAN_RUNS_TO_DOWN = 16;
+/** The runs of a right roll call. */
+export const ROLL_CALL_RUNS = 4 * MEAN_RUNS_TO_DOWN;
 
 /** Writes subjects into folders of `root`, which are named in the order of the calls. */
 export function subjectsIn(root: string) {
@@ -41,7 +44,8 @@ export function subjectsIn(root: string) {
     /** Each node waits until it has heard `wanted` nodes, although a quorum has two. */
     rollCall(wanted: number, needsOnlyQuorum?: boolean): Subject {
       const subject = module('protocol', rollCall(wanted, needsOnlyQuorum), ['roll-call/ends']);
-      return { ...subject, runs: ROLL_CALL_RUNS };
+      const isWrong = wanted > 2 && needsOnlyQuorum !== false;
+      return { ...subject, runs: isWrong ? runsToFind(MEAN_RUNS_TO_DOWN) : ROLL_CALL_RUNS };
     },
 
     /** The monitor of `tickets/selling` also reports `tickets/limited`, which is violated. */

@@ -10,6 +10,7 @@ import { openScenario, type Subject } from '../../../sim/load/run/index.ts';
 import { writeYaml } from '../../../sim/scenario/index.ts';
 import { readTrace } from '../../../sim/trace/index.ts';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
+import { runsToFind } from '../../helpers/finds.ts';
 import { slow } from '../../helpers/slow.ts';
 
 const folder = temporaryFolder();
@@ -39,25 +40,33 @@ async function thrownBy(work: () => unknown): Promise<string> {
 const traceIn = (report: string) => /replay (\S+\.msgpack)/.exec(report)?.[1] ?? report;
 const eventsOf = (report: string) => readTrace(readFileSync(traceIn(report))).trace?.events.length;
 
-/** What each entry point that takes a scenario file reports. A campaign makes all `runs`. */
-async function reportsOn(path: string, runs: number): Promise<Record<string, string>> {
+/** The story and the output of a campaign. Null if it finds nothing. */
+async function campaignOn(path: string, runs: number): Promise<string | null> {
+  const flags = ['--seed', '1', '--jobs', '1', '--runs', String(runs)];
+  const campaign = await cli(['campaign', 'start', path, ...flags, '--store', `${path}.${runs}`]);
+  const story = /"story":("(?:[^"\\]|\\.)*")/.exec(
+    readFileSync(`${/(\S+)\/report\.html/.exec(campaign.out)?.[1]}/journal.jsonl`, 'utf8'),
+  )?.[1];
+  return story === undefined ? null : `${JSON.parse(story)}${campaign.out}`;
+}
+
+/** What each entry point that takes a scenario file reports. */
+async function reportsOn(path: string, meanRuns: number): Promise<Record<string, string>> {
+  const runs = runsToFind(meanRuns);
   const flags = ['--seed', '1', '--jobs', '1', '--runs', String(runs)];
   const subject = await open(path);
   const property = fc.property(schedules(subject), holds);
   const asFound = fc.property(fc.noShrink(schedules(subject)), holds);
   const reporter = reportingTo(`${out}property`);
   const unshrunk = await thrownBy(() => fc.assert(asFound, { seed: 1, numRuns: runs, reporter }));
-  const store = `${path}.store`;
-  const campaign = await cli(['campaign', 'start', path, ...flags, '--store', store]);
-  const story = /"story":("(?:[^"\\]|\\.)*")/.exec(
-    readFileSync(`${/(\S+)\/report\.html/.exec(campaign.out)?.[1]}/journal.jsonl`, 'utf8'),
-  );
+  // A campaign does not stop at its find, so a short one comes first.
+  const campaign = (await campaignOn(path, 2 * meanRuns)) ?? (await campaignOn(path, runs));
   return {
     command: (await cli(['search', path, ...flags, '--out', `${out}command/`])).out,
     library: await thrownBy(() => search(path, { seed: 1, runs, out: `${out}library/` })),
     property: await thrownBy(() => fc.assert(property, { seed: 1, numRuns: runs, reporter })),
     shrink: (await cli(['shrink', traceIn(unshrunk), '-j1', '--out', `${out}shrink/`])).out,
-    campaign: `${JSON.parse(story?.[1] ?? '""')}${campaign.out}`,
+    campaign: campaign ?? 'nothing was found',
   };
 }
 
@@ -76,7 +85,7 @@ describe('a bug in programs', () => {
           const socket = connect(80, 'server', () => socket.write('pay')).on('error', pay).resume();
         })();`,
       faults: { break: ['client'] },
-      runs: 200,
+      meanRuns: 100,
       kind: 'always',
       rule: ({ server }: Record<string, readonly Record<string, unknown>[]>) =>
         server?.[0]?.['applied'] !== 2,
@@ -89,7 +98,7 @@ describe('a bug in programs', () => {
         observe({ lost: false });
         connect(80, 'server').on('error', () => {}).on('close', () => observe({ lost: true }));`,
       faults: { kill: ['server'] },
-      runs: 7,
+      meanRuns: 7,
       kind: 'eventually',
       rule: ({ client }: Record<string, readonly Record<string, unknown>[]>) =>
         client?.[0]?.['lost'] === false,
@@ -103,7 +112,7 @@ describe('a bug in programs', () => {
     );
 
   slow.each(Object.entries(bugs))('%s', async (name, bug) => {
-    const { server, client, faults, runs, kind, rule } = bug;
+    const { server, client, faults, meanRuns, kind, rule } = bug;
     const programs = {
       server: { run: file(`${kind}-server.mjs`, server) },
       client: { run: file(`${kind}-client.mjs`, client) },
@@ -111,8 +120,9 @@ describe('a bug in programs', () => {
     file(`${kind}.mjs`, `export const ${kind} = { 'it works': ${String(rule)} };`);
     const scenario = { name, programs, faults, [kind]: `./${kind}.mjs`, duration: '3s' };
     const options = { programs, faults, [kind]: { 'it works': rule }, duration: '3s' };
+    const runs = runsToFind(meanRuns);
     const test = await thrownBy(() => simulate({ ...options, seed: 1, runs, time: '100s' }));
-    const reports = await reportsOn(file(`${kind}.yaml`, writeYaml(scenario)), runs);
+    const reports = await reportsOn(file(`${kind}.yaml`, writeYaml(scenario)), meanRuns);
     expect(storyOf(test).length).toBeGreaterThan(3);
     for (const [entry, report] of Object.entries(reports)) {
       expect(storyOf(report), entry).toEqual(storyOf(test));
@@ -130,7 +140,7 @@ describe('a bug in Raft', () => {
   const path = file('raft.yaml', writeYaml({ ...scenario, expect: 'holds' }));
 
   slow('is shrunk to the same length by all, and reported alike', async () => {
-    const reports = await reportsOn(path, 32);
+    const reports = await reportsOn(path, 4);
     for (const [entry, report] of Object.entries(reports)) {
       expect(eventsOf(report), entry).toBe(2);
     }

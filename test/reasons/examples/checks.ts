@@ -18,10 +18,10 @@ const IGNORING_DELETES = `export default (host) => {
   };
 };`;
 
-export function causalStore(deletes: number, fields: object = {}): Example {
+export function causalStore(deletes: number, fields: object = {}, runs = 16): Example {
   const workload = { clients: 2, operations: { kind: 'map', keys: 3, deletes } };
   const scenario = { ...ALONE, duration: '300ms', workload, consistency_requirement: 'causal' };
-  return search(16, { ...scenario, ...fields }, own(IGNORING_DELETES));
+  return search(runs, { ...scenario, ...fields }, own(IGNORING_DELETES));
 }
 
 /** All nodes agree, and each has a rule of its own. */
