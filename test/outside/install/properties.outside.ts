@@ -91,7 +91,8 @@ test('the first property judges four Rafts', async () => {
   const failed = await project.run(runTests, 1);
   save(shortened(property, RUNS));
   expect(failed).toContain('1 failed (1)');
-  expect(unfolded(failed)).toMatch(/n1 becomes leader of term 1.*n2 becomes leader of term 1/);
+  const twoLeaders = /(n\d) becomes leader of term (\d+)\b.*(?!\1)n\d becomes leader of term \2\b/;
+  expect(unfolded(failed)).toMatch(twoLeaders);
   expectExcerpt(page, report, failed);
   await expectDiagram(project);
   await followFailures(project, failed);
