@@ -4,7 +4,7 @@ import type { Tally } from './job.ts';
 import { chosenBy } from './measure.ts';
 import { chanceOfSoFew, isClearlyDearer } from './odds.ts';
 import { scoreboard } from './report.ts';
-import { canShowLoss, FEWEST_FINDS } from './stored.ts';
+import { canShowLoss, FEWEST_FINDS, readStored } from './stored.ts';
 
 test('the chance of so few finds is that of so few heads', () => {
   // One head or none in ten throws of a fair coin.
@@ -25,6 +25,10 @@ test.each([
 test('--store aims at the fewest finds that can show a loss', () => {
   expect(canShowLoss({ finds: FEWEST_FINDS, work: 1000 })).toBe(true);
   expect(canShowLoss({ finds: FEWEST_FINDS - 1, work: 1000 })).toBe(false);
+});
+
+test('each bug of the corpus has stored work, and nothing else has', () => {
+  expect(Object.keys(readStored()).toSorted()).toEqual(chosenBy().bugs.toSorted());
 });
 
 test('a chosen bug brings its twin', () => {
