@@ -83,6 +83,7 @@ subscribe('http.server.request.start', (message) => {
   stopWatching();
   if (!(PROBED.header in headers)) return;
   stopWatching = watchBody({
+    proxyOf: (value, handler) => new Proxy(value, handler),
     json: JSON,
     isUser: () => true,
     isBody: (text) =>

@@ -1,11 +1,12 @@
 /** Gives a program a proxy of a request's body, which tells the fields that it reads. */
-import { cloneableProxy } from '../runtime.ts';
 import { IncomingMessage } from 'node:http';
 import { types } from 'node:util';
 
 interface Watcher {
   /** The `JSON` of the program. */
   readonly json: JSON;
+  /** As `new Proxy`. This file also runs in the real `node`, so it cannot import the runtime. */
+  proxyOf(value: object, handler: ProxyHandler<object>): object;
   /** Whether the code that runs now is the user's. */
   isUser(): boolean;
   isBody(text: string): boolean;
@@ -26,7 +27,7 @@ export function watchBody(watcher: Watcher): () => void {
     };
     const proxy =
       proxies.get(value) ??
-      cloneableProxy(value, {
+      watcher.proxyOf(value, {
         get(target, key) {
           const found: unknown = Reflect.get(target, key);
           const isFree = note(target, key) && Object.isExtensible(target);

@@ -1,7 +1,7 @@
 /** Watches which fields of a request's body a program reads. No document has to name them then. */
 import { runInContext } from 'node:vm';
 import { acceptChanges } from '../patches/watched.ts';
-import { runtime } from '../runtime.ts';
+import { cloneableProxy, runtime } from '../runtime.ts';
 import { watchBody } from './bodies.ts';
 
 export interface Reads {
@@ -15,6 +15,7 @@ export interface Reads {
 export function watchReads(body: string, work: () => void): Reads {
   const reads: Reads = { isParsed: false, fields: [] };
   const stop = watchBody({
+    proxyOf: cloneableProxy,
     json: runInContext('JSON', runtime.context) as JSON,
     isUser: () => runtime.current?.startOptions.isStandIn !== true,
     isBody: (text) => text === body && runtime.current !== null,
