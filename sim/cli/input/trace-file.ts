@@ -69,6 +69,13 @@ export async function authorizeCode(
     );
   }
   const missing = missingTestFiles(trace.header.scenario);
+  if (missing.some((path) => /node_modules.\.cache.schism.client-/.test(path))) {
+    throw new UsageError(
+      "the test's client function was not saved, because it holds a secret\n" +
+        'Run the test again with its seed. To replay its failures, move the function to a file: ' +
+        "client: './client.ts'",
+    );
+  }
   if (missing.length > 0) {
     throw new UsageError(
       `the trace needs files that are missing here: ${list(missing)}\nRun the command in the ` +

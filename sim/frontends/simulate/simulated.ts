@@ -28,7 +28,7 @@ import {
   type TestResult,
 } from '../../pipeline/index.ts';
 import { lengthOf } from '../../shrink/index.ts';
-import { alwaysInvariants } from '../../programs/cluster/index.ts';
+import { alwaysInvariants, withClientFiles } from '../../programs/cluster/index.ts';
 import { catalogue, movedDraft, withCluster } from '../../load/registry/index.ts';
 import { coveredText, exitRows, type Covered } from '../../evidence/index.ts';
 import {
@@ -142,11 +142,20 @@ function throwStopped(error: unknown): never {
  * Throws for invalid options, and for what `stopVerdict` turns into a verdict. With `isTest`, the
  * runner's timeout applies, and the first failure does not end the search.
  */
-export async function testPrograms(
+export function testPrograms(
   given: unknown,
   caller: string | null,
   watcher: Watcher,
   isTest = false,
+): Promise<Tested> {
+  return withClientFiles(() => loadAndTest(given, caller, watcher, isTest));
+}
+
+async function loadAndTest(
+  given: unknown,
+  caller: string | null,
+  watcher: Watcher,
+  isTest: boolean,
 ): Promise<Tested> {
   const timeout = isTest ? runnerTimeout(given) : null;
   const placeOf = placesOf(caller, given);

@@ -29,7 +29,7 @@ export { serverOf, settingsOf } from './phases/processes.ts';
 export { programOn, programStates, writeToInput, type ProgramState } from './protocol.ts';
 export type { Statement } from '../stand-ins/host.ts';
 export type { Item } from '../wire/index.ts';
-export { clientFile } from './phases/client-file.ts';
+export { clientFile, withClientFiles } from './phases/client-file.ts';
 export { findExit } from './checks/service/exit.ts';
 export { waitForRecovery } from './phases/final-check.ts';
 export type { StandInView, StandInViews } from './phases/views.ts';

@@ -3,8 +3,11 @@
  * contain code, so that opening someone else's trace runs only files of the project.
  */
 import { createHash, randomUUID } from 'node:crypto';
-import { existsSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { existsSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { threadId } from 'node:worker_threads';
+import { credentials, isAlive, isPassword, patternOf } from '../../../support/io/index.ts';
+import { withFolderLock } from '../../../support/io/index.ts';
 import { foldersOf, asExpression } from '../../node/index.ts';
 
 const NODE_GLOBALS = new Set(
@@ -67,17 +70,52 @@ export async function clientFile(source: string, folder: string): Promise<string
   const name = `client-${createHash('sha256').update(code).digest('hex').slice(0, 16)}.cjs`;
   const path = join(foldersOf(join(folder, name))[0], 'node_modules/.cache/schism', name);
   try {
-    if (!existsSync(path)) writeAtomically(path, code);
-    return path;
+    withFolderLock(dirname(path), () => {
+      if (!existsSync(path)) writeAtomically(path, code);
+      writeFileSync(markOf(path), '');
+      inUse.set(path, code);
+    });
   } catch {
-    return [`it cannot be written to ${dirname(path)}: ${USE_A_FILE}`];
+    // A read-only folder may have the module already.
+  }
+  return existsSync(path) ? path : [`it cannot be written to ${dirname(path)}: ${USE_A_FILE}`];
+}
+
+/** The modules that this thread has marked, with their code. */
+const inUse = new Map<string, string>();
+let runningTests = 0;
+
+/** Test files in other processes may have the same function. A mark keeps its module for them. */
+const markOf = (path: string): string =>
+  join(dirname(path), `.${basename(path)}-${process.pid}-${threadId}`);
+
+/** Runs a test, and then removes the modules that hold a secret. The cache outlives the test. */
+export async function withClientFiles<Result>(test: () => Promise<Result>): Promise<Result> {
+  runningTests++;
+  try {
+    return await test();
+  } finally {
+    if (--runningTests === 0) for (const [path, code] of inUse) release(path, code);
   }
 }
 
-/** Other test files may write the same module at the same time. */
+function release(path: string, code: string): void {
+  inUse.delete(path);
+  rmSync(markOf(path), { force: true });
+  const isInCode = (one: string): boolean =>
+    isPassword(one) && new RegExp(patternOf(one)).test(code);
+  if (!credentials().some(isInCode)) return;
+  const [folder, start] = [dirname(path), `.${basename(path)}-`];
+  withFolderLock(folder, () => {
+    const marks = readdirSync(folder).filter((name) => name.startsWith(start));
+    if (marks.some((name) => isAlive(Number.parseInt(name.slice(start.length), 10)))) return;
+    for (const name of [basename(path), ...marks]) rmSync(join(folder, name), { force: true });
+  });
+}
+
+/** A killed process must leave no half of a module. */
 function writeAtomically(path: string, code: string): void {
   const unfinished = `${path}.${randomUUID()}`;
-  mkdirSync(dirname(path), { recursive: true });
   writeFileSync(unfinished, code);
   renameSync(unfinished, path);
 }
