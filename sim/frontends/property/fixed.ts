@@ -4,6 +4,7 @@ import type { ProtocolModule } from '../../load/run/index.ts';
 import { answerText, failuresText, recheck, save, type PastFailure } from '../../pipeline/index.ts';
 import { Draft } from '../../scenario/index.ts';
 import { maskedValue, plainStyle, reportError, resolveSecrets } from '../../support/io/index.ts';
+import { printPass, referencesIn } from '../../support/io/index.ts';
 import { GeneratedScenario } from './generated.ts';
 import { withTestFrames } from './stack.ts';
 import { subject as subjectFrom } from './subject.ts';
@@ -11,7 +12,7 @@ import { subject as subjectFrom } from './subject.ts';
 /**
  * Rejects if a run of this scenario, one near it, or one of a new search violates an invariant, and
  * saves that run in the folder `out`. It also rejects if the invariant of the past failure could
- * not be tested.
+ * not be tested. The scenario gets today's values of its secrets.
  */
 export async function assertFixed(
   scenario: string,
@@ -27,7 +28,13 @@ export async function assertFixed(
   const known = { ...past, search, subject };
   const answer = await recheck(known);
   const { outcome, failure } = answer;
-  if (outcome === 'not-found') return;
+  if (outcome === 'not-found') {
+    const names = new Set(referencesIn(scenario).map(({ name }) => name));
+    // To doubt them, as a replay does, would keep the test red in every other checkout.
+    if (names.size > 0)
+      printPass(`with today's value of ${[...names].join(', ')}, which may not be the failure's`);
+    return;
+  }
   const notes: string[] = [];
   const style = plainStyle(notes);
   const place = {
