@@ -104,7 +104,7 @@ export { regressionsFirst } from './recheck/first.ts';
 export { Regressions } from './recheck/folder.ts';
 export { knownIn, publicNames, type PastFailure, type Regression } from './recheck/known.ts';
 export { withOwnSecrets } from './open-trace.ts';
-export { checkerOf, scenarioFileOf, unconfirmedSecrets } from './saved-secrets.ts';
+export { checkerOf, needsItsTest, scenarioFileOf, unconfirmedSecrets } from './saved-secrets.ts';
 export { replacedInChanges } from './recheck/secrets.ts';
 export {
   openOrigin,

@@ -13,7 +13,7 @@ import { maskedValue, resolveSecrets, UsageError } from '../support/io/index.ts'
 import { packageVersion } from '../support/package/index.ts';
 import { newerRelease } from '../support/values/index.ts';
 import { checksMissingIn, type Trace, type TraceEnds, type TraceEvent } from '../trace/index.ts';
-import { scenarioFileOf, valuesOfTrace } from './saved-secrets.ts';
+import { runsOwnCode, scenarioFileOf, valuesOfTrace } from './saved-secrets.ts';
 
 /** With its secrets. Throws if one of them is lacking. */
 export async function scenarioOfTrace(trace: TraceEnds): Promise<{ file: string; text: string }> {
@@ -22,24 +22,28 @@ export async function scenarioOfTrace(trace: TraceEnds): Promise<{ file: string;
   return { file, text: await withSecrets(text, file, scenarioFileOf(trace), valuesOfTrace(trace)) };
 }
 
-/** With the secrets of what a replay performs: its scripted requests, and its search. */
+/** With the secrets of what a replay performs: its scripted requests, lies and search. */
 export async function withOwnSecrets(trace: Trace): Promise<Trace> {
   const { header, events, footer } = trace;
   const changes = footer?.search?.changes;
-  if (!hasReferences(header.scenario.text + JSON.stringify(changes))) return trace;
+  // Programs get no scripted requests and tell no lies, and their events may not fit into memory.
+  const hasEvents = header.protocol !== PROGRAMS;
+  const isHidden = ({ faultHash }: TraceEvent): boolean => faultHash !== undefined;
+  const isStated = hasReferences(header.scenario.text + JSON.stringify(changes));
+  if (!isStated && !(hasEvents && runsOwnCode(header) && events.some(isHidden))) return trace;
   const file = scenarioFileOf(trace);
   if (isScenarioFile(file)) await learnSecretsOf(readFileSync(file, 'utf8'), file);
   const valueOf = valuesOfTrace(trace);
   const resolved = <Value>(value: Value): Value =>
     maskedValue(value, (text) => resolveSecrets(text, valueOf));
+  // The words of a lie may refer to any variable, and no run needs them.
+  const shown = ({ fault }: TraceEvent): TraceEvent['fault'] =>
+    fault?.kind === 'lie' ? fault : resolved(fault);
   const real = (event: TraceEvent): TraceEvent =>
-    event.faultHash === undefined
-      ? event
-      : { ...event, payload: resolved(event.payload), fault: resolved(event.fault) };
+    isHidden(event) ? { ...event, payload: resolved(event.payload), fault: shown(event) } : event;
   return {
     ...trace,
-    // Programs get no scripted requests, and their events may not fit into memory.
-    events: header.protocol === PROGRAMS ? events : events.map(real),
+    events: hasEvents ? events.map(real) : events,
     footer: footer?.search ? { ...footer, search: resolved(footer.search) } : footer,
   };
 }

@@ -194,7 +194,7 @@ function compareEvent(event: TraceEvent, trace: Trace, world: World, watch: Watc
     return differs(event.index, `${message}, in the trace at ${milliseconds(event.at)}`, label);
   }
   const fault = own(watch.fault);
-  if (!same(fault, event.fault ?? null)) {
+  if (!isSameButHidden(event.fault ?? null, fault)) {
     const list = describeDifferences(differences(event.fault ?? null, fault), 'trace', 'run');
     return differs(event.index, `${label} has a different effect: ${list.join('; ')}`, label);
   }

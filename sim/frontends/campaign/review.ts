@@ -5,7 +5,10 @@ import { hasFact } from '../../engine/index.ts';
 import { ExitCode, quoted, VERDICT_CODES, type Style } from '../../support/io/index.ts';
 import {
   baseNameOf,
+  needsItsTest,
   safeName,
+  savedTrace,
+  scenarioFileOf,
   stemOf,
   joinedVerdict,
   verdictOf,
@@ -224,9 +227,17 @@ export class Review {
     const replay = `${this.style.call} ${paths ? `replay ${quoted(paths.trace)}` : search}`;
     const outsideNote = finding.isExpected ? null : outsideNoteOf(finding);
     const hasFix = !finding.isExpected && outsideNote === null;
-    const recheck = paths && hasFix ? recheckCommand(paths.trace, this.style) : null;
+    const recheck = paths && hasFix ? this.recheckOf(paths.trace, search) : null;
     const novelty = noveltyOf(finding, this.before);
     return { ...finding, novelty, paths, replay, recheck, outsideNote };
+  }
+
+  /** A replay confirms no fix if a secret may have another value, or only a test has a rule. */
+  private recheckOf(trace: string, search: string): string {
+    const saved = savedTrace(trace);
+    if (saved === null || !needsItsTest(saved)) return recheckCommand(trace, this.style);
+    const file = scenarioFileOf(saved);
+    return /\.ya?ml$/i.test(file) ? `${this.style.call} ${search}` : `run ${file} again`;
   }
 
   private traceFileOf({ job, id }: Finding): string {

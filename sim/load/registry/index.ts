@@ -18,7 +18,7 @@ export { RAFT_EARLY_WARNINGS } from './own-raft.ts';
 export { hasReferences, learnStated, replacedInDraft, WITH_TEXT } from './stated-secrets.ts';
 export { isScenarioFile, referrerOfAll, referrerToTest, sourcesOf } from './secret-sources.ts';
 export {
-  sourcesInEnvFiles,
+  sourcesInFiles,
   testFileOf,
   valuesInFile,
   valuesOfTest,

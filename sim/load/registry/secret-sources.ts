@@ -7,6 +7,7 @@ import { Draft } from '../../scenario/index.ts';
 import { credentials, isFile, isSecretName, knownSecrets } from '../../support/io/index.ts';
 import { leadsOutside, parseDotenv, partsOf, relativePath } from '../../support/io/index.ts';
 import { referrerOf, secretOf, sourceText, type SecretSource } from '../../support/io/index.ts';
+import { knownSettings, secretVariables, settingNamed } from '../../support/io/index.ts';
 import { statedSecrets } from './stated-secrets.ts';
 
 /** Begins the name of a value that a test has stated itself, unlike a variable of any shell. */
@@ -37,19 +38,20 @@ function statedIn(file: string): Map<string, SecretSource> {
 const variablesIn = (file: string): Record<string, string> =>
   isOfProject(file) ? parseDotenv(readFileSync(file, 'utf8')) : {};
 
-/** The variables of the env files that this process has read. */
+/** The variables of the env files that this process has read, and the secrets of its settings. */
 function variablesOfFiles(): { name: string; value: string; file: string }[] {
-  return knownSecrets().files.flatMap((path) =>
+  const variables = knownSecrets().files.flatMap((path) =>
     Object.entries(variablesIn(path)).map(([name, value]) => ({
       name,
       value,
       file: relativePath('.', path),
     })),
   );
+  return [...variables, ...knownSettings()];
 }
 
-/** The variables of env files that hold a credential, which programs may have read themselves. */
-export function sourcesInEnvFiles(): Source[] {
+/** The variables and settings that hold a credential, which the nodes may have read themselves. */
+export function sourcesInFiles(): Source[] {
   const known = new Set(credentials());
   return variablesOfFiles()
     .filter(({ value }) => [...partsOf(value).values()].some((part) => known.has(part)))
@@ -96,15 +98,19 @@ export function referrerOfAll(
   sources: ReadonlyMap<string, SecretSource>,
 ): (text: string) => string {
   const others = credentials().filter((secret) => !sources.has(secret));
-  return referrerOf([
-    ...sources,
-    ...others.map((one, i) => [one, numberedSource('OTHER', i)] as const),
-  ]);
+  const sourceOf = (secret: string, index: number): SecretSource => {
+    const other = numberedSource('OTHER', index);
+    return variableWith(secret, secretVariables.sources.get(secret) ?? other) ?? other;
+  };
+  return referrerOf([...sources, ...others.map((one, i) => [one, sourceOf(one, i)] as const)]);
 }
 
 /** For a regression file, which always runs with its test. */
 export const referrerToTest = (test: Draft): ((text: string) => string) =>
-  referrerOf([...statedSecrets(test)].map(([secret, one]) => [secret, asStated(one)] as const));
+  referrerOf([
+    ...[...statedSecrets(test)].map(([secret, one]) => [secret, asStated(one)] as const),
+    ...knownSettings().map(({ name, value }) => [value, { name, part: '' }] as const),
+  ]);
 
 /** Files of 0.15.0 have no prefix. */
 function valuesAmong(stated: ReadonlyMap<string, SecretSource>): ValueOf {
@@ -119,9 +125,13 @@ export function valuesOfTest(test: Draft): ValueOf {
   return (source) => stated(source) ?? secretOf(source);
 }
 
-/** The values that a scenario file or an env file has today. */
+/** The values that a scenario file, an env file or a file of settings has today. */
 export function valuesInFile(file: string): ValueOf {
-  if (isScenarioFile(file)) return valuesAmong(statedIn(file));
-  const variables = new Map(Object.entries(variablesIn(file)));
-  return ({ name, part }) => partsOf(variables.get(name) ?? '').get(part) || undefined;
+  return (source) => {
+    const { name, part } = source;
+    const setting = settingNamed(name);
+    if (setting === undefined && isScenarioFile(file)) return valuesAmong(statedIn(file))(source);
+    const value = setting ?? new Map(Object.entries(variablesIn(file))).get(name);
+    return partsOf(value ?? '').get(part) || undefined;
+  };
 }

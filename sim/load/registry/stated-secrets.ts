@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { isAbsolute, resolve } from 'node:path';
 import { isMapping } from '../../engine/index.ts';
 import { Draft, isFilePath, isCommand, pathAt, type Edit } from '../../scenario/index.ts';
-import { credentials, isPassword, isSecretField, isSecretName } from '../../support/io/index.ts';
+import { credentials, isPassword, isSecretOption, isSecretName } from '../../support/io/index.ts';
 import { learnSecretsOfCode, maskedValue, partsOf, passwordsIn } from '../../support/io/index.ts';
 import { referencesIn, referrerOf, rememberSecretsInTest } from '../../support/io/index.ts';
 import { rememberSettings, secretsAmong, sourceText } from '../../support/io/index.ts';
@@ -65,6 +65,8 @@ export function learnPassedOn(scenario: string): void {
 
 /** The fields at any depth of a value, with their names. */
 function fieldsIn(value: unknown, name = ''): [name: string, value: string][] {
+  // A lie holds what the run has computed, so no file could give its values back.
+  if (name === 'lie') return [];
   if (typeof value === 'string') return [[name, value]];
   if (Array.isArray(value)) return value.flatMap((one) => fieldsIn(one, name));
   return isMapping(value) ? Object.entries(value).flatMap(([key, one]) => fieldsIn(one, key)) : [];
@@ -83,7 +85,7 @@ export function learnStated(draft: Draft, folder: string, hasModule = false): vo
   ];
   const fields = keys.flatMap((key) => fieldsIn(draft.at(key)));
   rememberSettings(
-    fields.filter(([name, value]) => isSecretField(name, value)),
+    fields.filter(([name, value]) => isSecretOption(name, value)),
     [],
   );
   rememberSecretsInTest(

@@ -4,19 +4,17 @@
  */
 import { contentHash, isMapping } from '../../engine/index.ts';
 import {
-  catalogue,
   mayStateSecrets,
   referrerOfAll,
   sourcesOf,
   withoutSecrets,
 } from '../../load/registry/index.ts';
-import { Draft, moduleNamedIn, PROGRAMS, stateMachineIn } from '../../scenario/index.ts';
+import { Draft } from '../../scenario/index.ts';
 import { maskedValue, mayHaveSecrets, secretHider, secretMask } from '../../support/io/index.ts';
-import { referrerOf } from '../../support/io/index.ts';
 import { replacedInChanges } from '../recheck/secrets.ts';
-import { secretFilesOf } from '../saved-secrets.ts';
+import { runsOwnCode, secretFilesOf } from '../saved-secrets.ts';
 import { frame, frameHead, frameHeads, FrameType, joinParts, magic } from '../../trace/index.ts';
-import { textHash, traceDecoder, traceEncoder, type Sink } from '../../trace/index.ts';
+import { same, textHash, traceDecoder, traceEncoder, type Sink } from '../../trace/index.ts';
 import type { Snapshot, TraceEvent, TraceFooter, TraceHeader } from '../../trace/index.ts';
 import type { TracedViolation } from '../../trace/index.ts';
 
@@ -45,12 +43,9 @@ export function hidingSecrets(sink: Sink): Sink {
       const hidden = headerWithoutSecrets(header);
       const isSame = hidden.scenario.text === header.scenario.text;
       const { text } = header.scenario;
-      readsFiles = header.protocol === PROGRAMS;
+      readsFiles = runsOwnCode(header);
       if (mayStateSecrets(text)) sources = sourcesOf(Draft.of(text));
-      // A built-in protocol has only the secrets of its scenario.
-      const module = moduleNamedIn(text) ?? stateMachineIn(text);
-      const isBuiltIn = module === null && catalogue.protocols.has(header.protocol);
-      if (readsFiles || !isBuiltIn || !isSame) names = header.nodes;
+      if (readsFiles || !isSame) names = header.nodes;
       return isSame ? sink(part) : write(hidden);
     }
     if (names === null || (sources.size === 0 && !mayHaveSecrets(payload))) return sink(part);
@@ -78,6 +73,7 @@ class Hider {
   /** Most strings of a frame repeat. */
   private readonly hidden = new Map<string, string>();
   private readonly sources: Sources;
+  private refer: ((text: string) => string) | undefined;
 
   constructor(names: readonly string[], sources: Sources) {
     this.sources = sources;
@@ -99,19 +95,22 @@ class Hider {
     if (search) search.changes = replacedInChanges(search.changes, referrerOfAll(this.sources));
   }
 
-  /** A scripted request may have a secret of the scenario. */
-  private inRequest(event: TraceEvent): void {
-    const refer = referrerOf(this.sources);
-    const fault = maskedValue(event.fault, refer);
-    if (fault === event.fault) return;
-    const faultHash = contentHash(event.fault as object) >>> 0;
+  /** A scripted request may have a secret of the scenario, and a lie any that a node has sent. */
+  private inFault(event: TraceEvent, real: NonNullable<TraceEvent['fault']>): void {
+    const refer = (this.refer ??= referrerOfAll(this.sources));
+    const fault = { ...maskedValue(real, refer) };
+    // These are only shown, and may end in the middle of a secret.
+    for (const key of ['truth', 'told']) if (key in fault) fault[key] = this.inData(fault[key]);
+    if (same(fault, real)) return;
+    const faultHash = event.faultHash ?? contentHash(real) >>> 0;
     Object.assign(event, { fault, faultHash, payload: maskedValue(event.payload, refer) });
     if (event.words !== undefined) event.words = this.inText(refer(event.words));
   }
 
   /** The frame `start` has some of the same fields. */
   private inEvent(event: TraceEvent): void {
-    if (event.fault?.kind === 'request') this.inRequest(event);
+    const { fault } = event;
+    if (fault?.kind === 'request' || fault?.kind === 'lie') this.inFault(event, fault);
     if (event.kind !== 'fault') {
       if (event.words !== undefined) event.words = this.inText(event.words);
       if ('payload' in event) event.payload = this.inData(event.payload);

@@ -51,7 +51,7 @@ export {
   declareSecrets,
 } from './secrets.ts';
 export { formsOf, knownSecrets, patternOf, rememberSecretFile } from './secrets.ts';
-export { isPassword, isSecretField, rememberSettings } from './secrets.ts';
+export { isPassword, isSecretOption, rememberSettings } from './secrets.ts';
 export { credentials, secretMask, secretsAmong } from './secrets.ts';
 export { MOST_BYTES } from './files.ts';
 export { isSecretName, partsOf, secretVariables, type SecretSource } from './secrets.ts';
@@ -59,7 +59,13 @@ export { hideSecrets, resolveSecrets, secretHider, secretReferrer } from './secr
 export { referencesIn, referrerOf, requireSecrets } from './secret-references.ts';
 export { secretOf, sourceText } from './secret-references.ts';
 export { learnSecretsOfCode } from './secrets-of-code.ts';
-export { holdsSecrets, learnSecretsIn, parseDotenv } from './secret-files.ts';
+export {
+  holdsSecrets,
+  knownSettings,
+  learnSecretsIn,
+  parseDotenv,
+  settingNamed,
+} from './secret-files.ts';
 export { secretsInText } from './secrets-in-text.ts';
 export { leadsOutside, relativePath, writtenPath } from './paths.ts';
 export { NODE_BUILD } from './node-build.ts';

@@ -1,5 +1,6 @@
 /** A file that Schism reads back has `${secret:NAME}` in place of the value of a variable. */
 import { UsageError } from './exit.ts';
+import { settingNamed } from './secret-files.ts';
 import { formsOf, partsOf, patternOf, secretMask, secretVariables } from './secrets.ts';
 import type { SecretSource } from './secrets.ts';
 
@@ -24,6 +25,8 @@ export function referrerOf(sources: Iterable<readonly [string, SecretSource]>): 
   for (const [secret, source] of sources) {
     for (const [form, text] of Object.entries(formsOf(secret))) {
       if (text === '' || references.has(text)) continue;
+      // Two secrets may differ only in their last digit.
+      if (form === 'damaged' && secretVariables.all().includes(text)) continue;
       references.set(text, `\${secret:${sourceText(source)}${form === 'plain' ? '' : `|${form}`}}`);
     }
   }
@@ -50,9 +53,9 @@ export function referencesIn(text: string): SecretSource[] {
   return Array.from(text.matchAll(REFERENCE), ([, name = '', part = '']) => ({ name, part }));
 }
 
-/** Today's value, from the variables that were read or else from the environment. */
+/** Today's value, from the variables that were read, the environment, or a file of settings. */
 export function secretOf({ name, part }: SecretSource): string | undefined {
-  const value = secretVariables.values.get(name) ?? process.env[name];
+  const value = secretVariables.values.get(name) ?? process.env[name] ?? settingNamed(name);
   return typeof value === 'string' ? partsOf(value).get(part) : undefined;
 }
 

@@ -19,6 +19,7 @@ const IN_FIELD = /(?<=[?&;])([\w-]+)=(?![./])([^&;\s"'`#${]{8,})/g;
 const HOST = /(?<=:\/\/|@)[\w.-]+(?![^\s/]*@)/g;
 /** Twelve letters and digits or more that look drawn at random, as in the URL of a webhook. */
 const RANDOM = /(?<![A-Za-z\d])(?=[A-Za-z\d]{12})[A-Za-z\d]*(?:\d[A-Za-z]|[a-z][A-Z]{2})/;
+const PLAIN_WORDS = /^(?:(?:[A-Z][a-z]{2,13}|(?<![A-Za-z])[a-z]{1,14})[-_:/. ]?)+\d{0,3}$/;
 /** A setting such as `TLS_KEY` often names the file that has the secret. */
 const PATH = /^(?:\.{1,2}\/|\/(?:app|data|run|tmp|etc|var)\/)/;
 const FILE = /(?<=^|[\s"])[\w./-]+\.(?:msgpack|html|yaml|md|log\.txt|regression)(?=[\s":]|$)/;
@@ -59,6 +60,16 @@ export function isSecretName(name: string): boolean {
 export function isSecretField(name: string, value: string): boolean {
   const mayNameItem = /^-*key$|(?:primary|foreign|unique)[_.-]?keys?$/i.test(name);
   return isSecretName(name) && (!mayNameItem || RANDOM.test(value));
+}
+
+/**
+ * Like `isSecretField`, for the options of a protocol and for requests. There `token`, `auth` or
+ * `lockKey` is often a word of the algorithm, and its value is plain words, such as `account-1`.
+ */
+export function isSecretOption(name: string, value: string): boolean {
+  const isCredential =
+    namesPassword(name) || /api|access|private|credential|auth.?[kt]/i.test(name);
+  return isSecretField(name, value) && (isCredential || !PLAIN_WORDS.test(value));
 }
 
 /** What `secretsAmong` has seen, so that a stored file can refer to a variable. */
@@ -207,7 +218,15 @@ export function formsOf(secret: string) {
     // A trace stores each byte of a packet as one character.
     bytes: bytes.toString('latin1'),
     jsonBytes: escaped(bytes.toString('latin1')),
+    damaged: secret.length < 8 ? secret : withNextLast(secret),
   };
+}
+
+/** What a Byzantine node sends to spoil a string. A stored reference depends on this rule. */
+function withNextLast(text: string): string {
+  const last = text.slice(-1);
+  const next = String.fromCharCode(last.charCodeAt(0) + 1);
+  return text.slice(0, -1) + (/[0-8a-eA-Y]/.test(last) ? next : last === 'f' ? '0' : '1');
 }
 
 /** The key of a failure has `#` for each word with a digit, which may leave a part of a secret. */
