@@ -1,5 +1,5 @@
 /** `schism run` stores only the beginning of a long pass, and its seed gives the rest. */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { subject } from '../../sim/load/run/index.ts';
 import { joinParts, playWhole, readTrace, runScenario, writeTrace } from '../../sim/trace/index.ts';
@@ -131,6 +131,16 @@ slow('a late failure is stored as with --out (seed 1)', async () => {
   });
   expect(usual).toEqual(named);
   expect(usual?.events).toBe(5500);
+});
+
+slow('a late failure hides the secret of its module (seed 1)', async () => {
+  const secret = 'Zx81-kq77-Pw0a91';
+  writeBeats('keyed', 'state.beats = -1;');
+  appendFileSync('keyed.cjs', "exports.defaultOptions = { api_key: '' };");
+  const keys = readFileSync('keyed.yaml', 'utf8');
+  writeFileSync('keyed.yaml', keys.replace('seed', `options: { api_key: ${secret} }, seed`));
+  expect((await cli(['run', 'keyed.yaml', '--no-html'])).code).toBe(1);
+  expect(readFileSync('out/keyed-1.msgpack', 'latin1')).not.toContain(secret);
 });
 
 slow('a late failure that does not repeat still fails, without a trace (seed 1)', async () => {

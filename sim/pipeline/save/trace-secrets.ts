@@ -35,6 +35,8 @@ export function hidingSecrets(sink: Sink): Sink {
   let readsFiles = false;
   return (part) => {
     const [type] = part;
+    // A late failure is recorded again, so a second file may begin in the same sink.
+    if (type === magic[0]) return sink(part);
     const payload = part.subarray(frameHead);
     const write = (value: object): void =>
       sink(frame(type as FrameType, traceEncoder().encode(value)));
