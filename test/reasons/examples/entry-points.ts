@@ -105,7 +105,8 @@ export const ofEntryPoints: Examples = {
   'campaign-incomplete': interruptedCampaign,
   'no-runs': interruptedCampaign,
   'batch-abandoned': brokenCampaign,
+  // This mutant needs thousands of runs, so the first ones miss it with any seed.
   'mutant-not-caught': () =>
-    onSlowMachine('mutants --only vote-not-persisted --seeds 1 --budget 1ms -j1'.split(' ')),
+    onSlowMachine('mutants --only scan-trusts-new-routes --seeds 1 --budget 1ms -j1'.split(' ')),
   'search-cut': cutSearch,
 };
