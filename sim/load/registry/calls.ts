@@ -30,7 +30,9 @@ export function takeLimitedSteps(step: () => boolean, giveUp?: () => never): voi
 
 /** Makes a call within a time limit. `node` is null for one that belongs to no single node. */
 export function limited<Result>(callee: Callee, node: string | null, call: () => Result): Result {
-  if (calls.limit?.coversCall() === false) return inOwnStep(callee, node, call);
+  if (calls.limit?.coversCall() === false && needsOwnStep(callee, node)) {
+    return inOwnStep(callee, node, call);
+  }
   const { callee: outerCallee, node: outerNode } = calls;
   calls.callee = callee;
   calls.node = node;
@@ -40,6 +42,22 @@ export function limited<Result>(callee: Callee, node: string | null, call: () =>
     calls.callee = outerCallee;
     calls.node = outerNode;
   }
+}
+
+/** How often a function that only reads a state has been called outside a step, by its name. */
+const readings = new Map<string, number>();
+const MOST_LIMITED_READINGS = 32;
+
+/**
+ * A handler always does. Outside a step, other functions mostly describe a run that has already been
+ * made, and are called very often. So only their first calls get a step.
+ */
+function needsOwnStep({ module, what }: Callee, node: string | null): boolean {
+  if (node !== null) return true;
+  const name = `${module} ${what}`;
+  const count = readings.get(name) ?? 0;
+  readings.set(name, count + 1);
+  return count < MOST_LIMITED_READINGS;
 }
 
 /** That costs as much as many events, so a loop over events should use `takeSteps`. */

@@ -103,8 +103,8 @@ function guided(
       if (next.value !== null && world.violation === null) {
         scriptSteps([next.value], scenario.duration)[0]?.(world);
       }
-      // Supervising each event of a class by itself would cost several times the run.
-      if (world.protocol.isClass === true) takeSteps(world.protocol, step);
+      // Supervising each event of a user's code by itself would cost several times the run.
+      if (world.protocol.kernel === undefined) takeSteps(world.protocol, step);
       else step();
     }
     if (endsWithCheck) {

@@ -7,6 +7,7 @@ import {
   eventStem,
   findPending,
   isWork,
+  takeSteps,
 } from '../../engine/index.ts';
 import type { PendingEvent, Request, World } from '../../engine/index.ts';
 import { writeFault, type Fault, type RequestFault, type WrittenStep } from '../../faults/index.ts';
@@ -27,17 +28,26 @@ export function scheduleOf(
   isExact = false,
 ): readonly WrittenStep[] | null {
   const written: WrittenStep[] = [];
-  for (const [i, step] of steps.entries()) {
-    if (world.violation !== null) break;
+  let next = 0;
+  let isNamed = true;
+  takeSteps(world.protocol, () => {
+    if (next === steps.length || world.violation !== null) return false;
+    isNamed = write(next++);
+    return isNamed;
+  });
+  return isNamed ? written : null;
+
+  /** Performs and writes one step. False if it has no name. */
+  function write(i: number): boolean {
     world.next();
-    const { fault, identity, nth, notBefore = 0 } = step;
+    const { fault, identity, nth, notBefore = 0 } = steps[i] as Step;
     if (notBefore > world.now) written.push(`skip ${formatDuration(notBefore - world.now)}`);
     giveInputs(world, { notBefore });
     const wanted = wantedOf(world, identity);
     const event = wanted === null ? null : findOldest(world, wanted, nth);
     if (fault !== undefined) {
       const line = faultLine(world, fault as Fault);
-      if (line === null) return null;
+      if (line === null) return false;
       if (isExact && event !== null && event.at > world.now)
         written.push(`skip ${formatDuration(event.at - world.now)}`);
       // The plain form has a request where it arrives, because a schedule delivers it at once.
@@ -45,18 +55,18 @@ export function scheduleOf(
       else if (isExact) written.push(writeFault({ ...(fault as RequestFault), isInFlight: true }));
       world.perform(event ?? world.scheduleFault(world.now, fault));
     } else if (event === null) {
-      return null;
+      return false;
     } else {
       const line =
         !isExact && isHandedOver(event) ? requestLine(world, event) : stepName(world, event);
-      if (line === null) return null;
+      if (line === null) return false;
       if (isExact && notBefore === 0 && arrivesAtOnce(world, event)) {
         written.splice(-1, 1, writeFault(steps[i - 1]?.fault as Fault));
       } else written.push(line);
       world.perform(event);
     }
+    return true;
   }
-  return written;
 }
 
 /** Whether the step before has sent this request, and a plain `request` would deliver it too. */
