@@ -264,16 +264,13 @@ class Batches {
         account.hits++;
         if (isLast) found = further?.found ?? recordRun(this.runner, numbered, violation);
       }
-      const { world } = outcome;
-      this.runner.context.inOneStep(() => {
-        const state = (this.search.stateOf ?? abstractState)(world);
-        if (!firstRuns.has(state)) firstRuns.set(state, number);
-        this.search.count?.(world, tally);
-        for (const probe of this.probes) {
-          const { id } = probe;
-          if (probe.holds(world)) probes.set(id, (probes.get(id) ?? 0) + 1);
-        }
-      });
+      const state = (this.search.stateOf ?? abstractState)(outcome.world);
+      if (!firstRuns.has(state)) firstRuns.set(state, number);
+      this.search.count?.(outcome.world, tally);
+      for (const probe of this.probes) {
+        const { id } = probe;
+        if (probe.holds(outcome.world)) probes.set(id, (probes.get(id) ?? 0) + 1);
+      }
     }
     const states = new Set(firstRuns.keys());
     const runs = number - from;

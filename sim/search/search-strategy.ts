@@ -133,8 +133,9 @@ export class SearchContext {
    * that is too long for one step is given up, and `playAgain` makes it event by event.
    */
   supervised<Result>(play: () => Result, playAgain: () => Result = play): Result {
-    const { stepper } = this;
-    if (stepper === null) return play();
+    const { protocol } = this;
+    // A run of programs is too long to be one step.
+    if (protocol?.takeSteps === undefined || protocol.kernel !== undefined) return play();
     let played!: Result;
     let isGivenUp = false;
     const step = (): boolean => {
@@ -142,7 +143,7 @@ export class SearchContext {
       return false;
     };
     try {
-      stepper.takeSteps?.(step, () => {
+      protocol.takeSteps(step, () => {
         isGivenUp = true;
         throw new NotSimulatedError('the run is too long for one step');
       });
@@ -150,22 +151,6 @@ export class SearchContext {
       if (!isGivenUp) throw error;
     }
     return isGivenUp ? playAgain() : played;
-  }
-
-  /** For short work that calls many of a user's functions, such as `observe`. */
-  inOneStep(work: () => void): void {
-    const { stepper } = this;
-    if (stepper === null || stepper.isClass === true) return work();
-    stepper.takeSteps?.(() => {
-      work();
-      return false;
-    });
-  }
-
-  /** The protocol, if it supervises its steps. A run of programs is too long to be one of them. */
-  private get stepper(): World['protocol'] | null {
-    const { protocol } = this;
-    return protocol?.takeSteps === undefined || protocol.kernel !== undefined ? null : protocol;
   }
 
   /** A world that has this timeline; the search adds no faults to it. */
