@@ -133,11 +133,21 @@ function tagged(value: unknown): unknown {
   if (types.isMap(value)) return { $: 'Map', value: [...value] };
   if (types.isSet(value)) return { $: 'Set', value: [...value] };
   if (types.isDate(value)) return { $: 'Date', value: value.getTime() };
-  if (types.isNativeError(value)) return { $: 'Error', value: Object.entries(errorFields(value)) };
+  if (types.isNativeError(value)) return { $: 'Error', value: errorEntries(value) };
   if (types.isRegExp(value)) return { $: 'RegExp', value: [value.source, value.flags] };
   expectCloneable(value);
   const data = asData(value);
   return isFields(data) && '$' in data ? { $: 'Object', value: Object.entries(data) } : data;
+}
+
+/** Stands for the `cause` that an error's constructor has set, which is not enumerable. */
+const HIDDEN_CAUSE = '[cause]';
+
+function errorEntries(error: Error): [string, unknown][] {
+  const fields = errorFields(error);
+  const entries = Object.entries(fields);
+  const hasHiddenCause = error.cause !== undefined && !('cause' in fields);
+  return hasHiddenCause ? [...entries, [HIDDEN_CAUSE, error.cause]] : entries;
 }
 
 function simplified(value: unknown, depth: number): unknown {
@@ -159,7 +169,6 @@ function decided(value: unknown, depth: number): unknown {
   if (!types.isNativeError(value)) return simplified(value, depth);
   const fields = errorFields(value);
   if ('cause' in fields || value.cause === undefined) return fields;
-  // A message loses the cause of an error, so a visible one would differ at its receiver.
   return Object.defineProperty(fields, 'cause', { value: causesOf(value) });
 }
 
@@ -254,7 +263,8 @@ function untagged(tag: string, content: never, own: Builtins): unknown {
 
 const ERRORS = [EvalError, RangeError, ReferenceError, SyntaxError, TypeError, URIError];
 
-function restoredError(fields: Readonly<Record<string, unknown>>): Error {
+function restoredError(all: Readonly<Record<string, unknown>>): Error {
+  const { [HIDDEN_CAUSE]: cause, ...fields } = all;
   const Kind = ERRORS.find(({ name }) => name === fields['name']) ?? Error;
-  return Object.assign(new Kind('remote'), fields);
+  return Object.assign(new Kind('remote', cause === undefined ? {} : { cause }), fields);
 }

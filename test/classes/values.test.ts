@@ -29,6 +29,14 @@ test('any message arrives as it was sent, whatever was stored before', async () 
   await Promise.resolve(fc.assert(property, { seed: 1, numRuns: 200 }));
 });
 
+test('an error in a message keeps its causes', () => {
+  const error = new TypeError('outer', { cause: new RangeError('inner', { cause: 7 }) });
+  const arrived = restored(stored(error), builtins) as Error;
+  expect(arrived.cause).toBeInstanceOf(RangeError);
+  expect(arrived.cause).toMatchObject({ message: 'inner', cause: 7 });
+  expect(Object.keys(arrived)).not.toContain('cause');
+});
+
 test('an observation is simple data, and follows a change in place', () => {
   const entry = { term: 1n, votes: new Set(['n1']), data: new Map([[7, Buffer.from('a')]]) };
   const first = shown([entry]);
