@@ -74,11 +74,7 @@ export default defineConfig(({ mode }) => {
   const { quick, slow, outside } = filesOf(mode);
   const projects = [
     unitTests('quick', quick, '!slow'),
-    unitTests('slow', slow, 'slow', {
-      globalSetup: 'test/helpers/slow-setup.ts',
-      // Only a guard against hangs: with three workers on a busy host, some take over a minute.
-      testTimeout: 400_000,
-    }),
+    unitTests('slow', slow, 'slow', { globalSetup: 'test/helpers/slow-setup.ts' }),
     outsideTests(outside),
   ];
   return {

@@ -169,6 +169,7 @@ function decided(value: unknown, depth: number): unknown {
   if (!types.isNativeError(value)) return simplified(value, depth);
   const fields = errorFields(value);
   if ('cause' in fields || value.cause === undefined) return fields;
+  // It stays hidden as in the error, and is compared like any other hidden field.
   return Object.defineProperty(fields, 'cause', { value: causesOf(value) });
 }
 

@@ -57,3 +57,15 @@ export function withSomeSeed<Result>(
   }
   throw new Error(`None of ${seeds} seeds gives a result, although one in ${meanSeeds} should.`);
 }
+
+/** If four in five seeds succeed, most of this many fail in under one draw of 10,000. */
+const VOTING_SEEDS = 31;
+
+/** Whether more than half of the seeds succeed. It stops as soon as they have. */
+export function holdsForMostSeeds(succeeds: (seed: number) => boolean): boolean {
+  let successes = 0;
+  for (let seed = 1; seed <= VOTING_SEEDS && 2 * successes < VOTING_SEEDS; seed++) {
+    if (succeeds(seed)) successes++;
+  }
+  return 2 * successes > VOTING_SEEDS;
+}

@@ -16,7 +16,7 @@ import { readTrace } from '../../sim/trace/index.ts';
 import { cli } from '../cli/harness.ts';
 import * as lock from '../examples/lock.ts';
 import { amount } from '../helpers/amount.ts';
-import { withSomeSeed } from '../helpers/finds.ts';
+import { holdsForMostSeeds } from '../helpers/finds.ts';
 import { slow } from '../helpers/slow.ts';
 import { onlyListed } from '../helpers/only-listed.ts';
 
@@ -40,14 +40,19 @@ const forgetful = subject(
 );
 const holds = (run: Schedule) => run.holds();
 
-/** A failure that has shrunk to at most `events`. About one in eight depends on a detour. */
+/** Most failures must shrink to at most `events`. About one in eight depends on a detour. */
 function shortFailureOf(tested: Subject, events: number): Schedule {
-  return withSomeSeed({ meanSeeds: 1 }, (seed) => {
+  const short: Schedule[] = [];
+  const isShort = (seed: number): boolean => {
     const found = fc.check(fc.property(schedules(tested, { batch: 64 }), holds), { seed });
     const [run] = found.counterexample ?? [];
     expect(found.numShrinks).toBe(1);
-    return run !== undefined && run.steps.length <= events ? run : null;
-  });
+    if (run === undefined || run.steps.length > events) return false;
+    short.push(run);
+    return true;
+  };
+  expect(holdsForMostSeeds(isShort)).toBe(true);
+  return short[0] as Schedule;
 }
 
 describe('schedules', () => {

@@ -4,7 +4,7 @@ import { agreement } from 'schism/engine';
 import { subject } from '../../sim/load/run/index.ts';
 import { searchFor } from '../../sim/pipeline/index.ts';
 import { explore } from '../../sim/search/index.ts';
-import { finds } from '../helpers/finds.ts';
+import { holdsForMostSeeds } from '../helpers/finds.ts';
 import { slow } from '../helpers/slow.ts';
 
 interface Paxos {
@@ -35,12 +35,10 @@ test('the walks of a fault model stay ordinary', () => {
   expect(searchOf(0, '1', { allowed_faults: ['pause'] }).scope.decidesUnasked).toBeUndefined();
 });
 
-slow.each([
-  [1, 15],
-  [2, 60],
-  [3, 35],
-])('the default search finds bug %i of the small Paxos (seed 1)', (bug, meanRuns) => {
-  expect(finds(searchOf(bug, '1'), { meanRuns }).violation.invariant).toContain('agreement');
+slow.each([1, 2, 3])('100 runs find bug %i of the small Paxos with most seeds', (bug) => {
+  const finds = (seed: number) =>
+    explore(searchOf(bug, String(seed)), { runs: 100 }).found !== null;
+  expect(holdsForMostSeeds(finds)).toBe(true);
 });
 
 slow('the correct Paxos passes', () => {

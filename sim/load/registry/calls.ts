@@ -49,8 +49,8 @@ const readings = new Map<string, number>();
 const MOST_LIMITED_READINGS = 32;
 
 /**
- * A handler always does. Outside a step, other functions mostly describe a run that has already
- * been made, and are called very often. So only their first calls get a step.
+ * Outside a step, each call of a handler gets a step of its own. Other functions mostly describe a
+ * run that has already been made, and are called very often, so only their first calls get one.
  */
 function needsOwnStep({ module, what }: Callee, node: string | null): boolean {
   if (node !== null) return true;

@@ -13,9 +13,9 @@ import { isPlainData, problemIn } from './plain-data.ts';
 
 /** Wraps a protocol so that errors name the module and the function. */
 export function guardedProtocol(module: string, protocol: AnyProtocol): AnyProtocol {
-  const [onRequest, onPersisted, observe] = ['onRequest', 'onPersisted', 'observe'].map(
-    (what): Callee => ({ module, what }),
-  ) as [Callee, Callee, Callee];
+  const onRequest: Callee = { module, what: 'onRequest' };
+  const onPersisted: Callee = { module, what: 'onPersisted' };
+  const observe: Callee = { module, what: 'observe' };
   const own: Partial<AnyProtocol> = {
     durable: protocol.durable ?? [],
     takeSteps: takeLimitedSteps,

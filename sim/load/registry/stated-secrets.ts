@@ -99,7 +99,8 @@ export const hasReferences = (text = ''): boolean => text.includes('${secret:');
 
 /** The secrets that a scenario states, each with a source of its own. */
 export function statedSecrets(draft: Draft): Map<string, SecretSource> {
-  const [texts, known] = [stringsIn(draft), credentials()];
+  const texts = stringsIn(draft);
+  const known = credentials();
   const sources = new Map<string, SecretSource>();
   const all = [...new Set([...known, ...texts.flatMap(({ text }) => passwordsIn(text))])];
   const whole = texts.map(({ text }) => text).join('\n');

@@ -61,10 +61,8 @@ type RegressionFile = z.output<typeof schema>;
 
 export function regressionText(known: Regression, message: string, test: Subject): string {
   const { subject, invariant, kind, seed, course, search, anchors = [] } = known;
-  const [toTest, toOthers] = [
-    referrerToTest(draftOf(test)),
-    secretReferrer(publicNames(test, invariant)),
-  ];
+  const toTest = referrerToTest(draftOf(test));
+  const toOthers = secretReferrer(publicNames(test, invariant));
   const refer = (text: string): string => toOthers(toTest(text));
   const changes = changesBetween(test, subject);
   const replaced = Object.keys(changes)

@@ -71,7 +71,8 @@ interface Setting {
 }
 
 function namedSettingsIn(path: string): Setting[] {
-  const [file, secrets = []] = [relativePath('.', path), held.get(path)];
+  const file = relativePath('.', path);
+  const secrets = held.get(path) ?? [];
   if (secrets.length === 0 || ENV_FILE.test(path) || leadsOutside(file)) return [];
   const entries = [...(texts.get(path) ?? '').matchAll(SETTING)];
   const keyOf = (secret: string): string => {

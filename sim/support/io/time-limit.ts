@@ -21,7 +21,8 @@ export const hasTimeLimit = (): boolean => isLimited;
  * and none of its `finally` blocks has run.
  */
 export function endsWithin(ms: number, work: () => void): boolean {
-  const [wasLimited, asyncId] = [isLimited, executionAsyncId()];
+  const wasLimited = isLimited;
+  const asyncId = executionAsyncId();
   script ??= new vm.Script(`globalThis[Symbol.for('schism.slice')]()`);
   host[slot] = work;
   isLimited = true;

@@ -91,7 +91,8 @@ function commandsOf(
     };
     let made: unknown;
     try {
-      const [callee, node] = [{ module: name, what: 'operation' }, clientName(client)];
+      const callee = { module: name, what: 'operation' };
+      const node = clientName(client);
       made = withSources({ callee, node, now: 0, draw }, new Set(), () => operation(random, node));
     } catch (error) {
       throw errorIn(name, 'operation', error);

@@ -105,7 +105,8 @@ function release(path: string, code: string): void {
   const isInCode = (one: string): boolean =>
     isPassword(one) && new RegExp(patternOf(one)).test(code);
   if (!credentials().some(isInCode)) return;
-  const [folder, start] = [dirname(path), `.${basename(path)}-`];
+  const folder = dirname(path);
+  const start = `.${basename(path)}-`;
   withFolderLock(folder, () => {
     const marks = readdirSync(folder).filter((name) => name.startsWith(start));
     if (marks.some((name) => isAlive(Number.parseInt(name.slice(start.length), 10)))) return;

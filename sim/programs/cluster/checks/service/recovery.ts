@@ -45,7 +45,8 @@ export class Recovery extends ServiceMonitor {
     requests: readonly Seen[],
     left: readonly Seen[],
   ): null {
-    const [{ now }, { index }] = [world, node];
+    const { now } = world;
+    const { index } = node;
     const listens = stateOf(node)?.life.lastTick.hasServer === true;
     const since = this.closedSince.get(index);
     if (listens ? since !== null : since === null) {
