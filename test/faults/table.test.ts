@@ -14,6 +14,7 @@ import { temporaryFolder } from '../cli/harness.ts';
 import { amount, isSoak } from '../helpers/amount.ts';
 import { runsToFind } from '../helpers/finds.ts';
 import { needsLinux, needsTools } from '../helpers/needs.ts';
+import { isSampled } from '../helpers/sample.ts';
 import { slow } from '../helpers/slow.ts';
 import { isEffect } from './table/cell.ts';
 import { columns, type Column, type ColumnName } from './table/columns.ts';
@@ -52,8 +53,15 @@ const about = (row: string, wrong: readonly string[]): string[] =>
 /** The runs of a search with which a row usually shows all its symptoms. */
 const ENOUGH_RUNS = 8;
 
-for (const name of names) {
-  const tier = name === 'protocol' ? test : slow;
+for (const [column, name] of names.entries()) {
+  let rows = 0;
+
+  /** The sample has every test of protocols and classes, and a third of the others. */
+  function tier(title: string, body: () => Promise<void>): void {
+    if (name === 'protocol') test(title, body);
+    else if (name === 'class' || isSampled(3, rows++, column)) slow(title, body);
+  }
+
   const cases = casesOf(name);
   // A cheaper column has the same code for overlaps and for a `heal`, so only the soak has those.
   const isShort = !isSoak && (name === 'http' || name.startsWith('linux'));

@@ -75,6 +75,25 @@ export const RELEASE: readonly string[] = [
   'servers/databases.outside.ts',
   'stand-ins/deadlines.outside.ts',
   'viewer/firefox.outside.ts',
+  // Windows and Arm, under emulation.
+  'platforms/',
+  // Campaigns on several workers and machines. test/campaign has those in one process.
+  'campaign/',
+  // Searches for planted bugs in programs and servers, and the bench of held-out mutants.
+  'disk/races.outside.ts',
+  'held-out.outside.ts',
+  'languages/failpoints.outside.ts',
+  'maelstrom.outside.ts',
+  'real-node/second-opinion.outside.ts',
+  'servers/abilities.outside.ts',
+  'servers/form.outside.ts',
+  'try/checks.outside.ts',
+  // The long sessions in the browser.
+  'viewer/challenge.outside.ts',
+  'viewer/lesson-page.outside.ts',
+  'viewer/queries.outside.ts',
+  'viewer/stage.outside.ts',
+  'viewer/written.outside.ts',
   // The galleries.
   'credited/',
   'gallery.outside.ts',
@@ -82,7 +101,6 @@ export const RELEASE: readonly string[] = [
   'servers/gallery.outside.ts',
   'servers/nats.outside.ts',
   // The journeys, other than those of the README, fast-check and classes.
-  'campaign/newcomer.outside.ts',
   'contributing.outside.ts',
   'course/',
   'debugging.outside.ts',

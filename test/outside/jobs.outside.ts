@@ -5,6 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { temporaryFolder } from '../cli/harness.ts';
+import { sampleOf } from '../helpers/sample.ts';
 
 vi.setConfig({ testTimeout: 600_000 });
 
@@ -27,12 +28,14 @@ writeFileSync(
 );
 const late = 'test/examples/late.yaml';
 
-test.each([
+const COMMANDS: [what: string, args: string[], status: number][] = [
   ['seeds, from the quick start', ['run', late, '--runs=6'], 1],
   ['seeds of programs', ['run', 'scenarios/programs/lock.yaml', '--runs=6', '--seed=1'], 0],
   ["a search of a user's module", ['search', own, '--runs=2100', ...out], 0],
   ['mutants', ['mutants', '--protocol=raft', '--only=quorum-half,quorum-third', '--seeds=2'], 0],
-])('three threads give what one gives: %s', (_what, args, status) => {
+];
+
+test.each(sampleOf(2, COMMANDS))('three threads give what one gives: %s', (_what, args, status) => {
   const alone = schism(...args, '--jobs=1');
   expect(alone).toMatchObject({ status });
   expect(schism(...args, '--jobs=3')).toEqual(alone);

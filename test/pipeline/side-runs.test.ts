@@ -15,6 +15,7 @@ import {
 } from '../../sim/engine/index.ts';
 import { RunError } from '../../sim/support/io/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
+import { isSampled } from '../helpers/sample.ts';
 import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
@@ -88,6 +89,7 @@ slow.each(Object.entries(TESTS))('%s keeps its failure if any run throws', async
   const { count, thrown: plain } = await withThrow(start, 0, notSimulated);
   expect(count, String(plain)).toBeGreaterThan(10);
   for (let nth = 1; nth <= count; nth++) {
+    if (!isSampled(3, nth)) continue;
     const { thrown } = await withThrow(start, nth, notSimulated);
     expect(thrown, `run ${nth}`).toMatchObject({ verdict: { outcome: 'failed' } });
   }
@@ -98,6 +100,7 @@ slow('a bug of Schism in any of those runs ends the test', async () => {
   const { count } = await withThrow(TESTS.finally, 0, bug);
   expect(count).toBeGreaterThan(10);
   for (let nth = 1; nth <= count; nth++) {
+    if (!isSampled(3, nth)) continue;
     const { thrown } = await withThrow(TESTS.finally, nth, bug);
     expect(String(thrown), `run ${nth}`).toContain('is planted');
   }

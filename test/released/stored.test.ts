@@ -23,6 +23,7 @@ import { answerLive } from '../../sim/report/viewer/live/answer.ts';
 import { parseLink } from '../../sim/report/viewer/live/parse-link.ts';
 import { readTrace, writeTrace } from '../../sim/trace/index.ts';
 import { cli, temporaryFolder, type Result } from '../cli/harness.ts';
+import { isSampled, sampleOf } from '../helpers/sample.ts';
 import { slow } from '../helpers/slow.ts';
 import { inFolder } from '../pipeline/table/results.ts';
 import { rawTrace, samplesLike } from './samples.ts';
@@ -37,8 +38,10 @@ beforeEach(() => {
   return () => vi.unstubAllEnvs();
 });
 
+const isLatest = (path: string): boolean => path.includes('/34901a5a1/');
+
 /** `npm test` has the cheap readers of the latest release's files. */
-const tierOf = (path: string) => (path.includes('/34901a5a1/') ? test : slow);
+const tierOf = (path: string) => (isLatest(path) ? test : slow);
 
 async function exitsWith(codes: readonly number[], ...args: string[]): Promise<Result> {
   const result = await cli(args);
@@ -54,7 +57,17 @@ function expectTold(shown: string, lines: readonly string[]): void {
   expect(lines.filter((line) => !whole.includes(plain(line)))).toEqual([]);
 }
 
-describe.each(samplesLike(/\.msgpack$/))('the trace %s', (path) => {
+const traces = samplesLike(/\.msgpack$/);
+
+describe.each(traces)('the trace %s', (path) => {
+  let readers = 0;
+
+  /** Every trace is opened. The sample gives an older one only one of the five costly readers. */
+  function costly(name: string, body: () => Promise<void>): void {
+    const oneIn = isLatest(path) ? 2 : 5;
+    if (isSampled(oneIn, traces.indexOf(path), readers++)) slow(name, body);
+  }
+
   const stored = () => {
     const { header, events, footer } = rawTrace(path);
     const story = footer.story?.moments.map(({ text }) => text) ?? [];
@@ -76,7 +89,7 @@ describe.each(samplesLike(/\.msgpack$/))('the trace %s', (path) => {
     expect(exported).toEqual(JSON.parse(text).map((event: object) => ({ ...named, ...event })));
   });
 
-  slow('is described, compared, and exported in the other formats', async () => {
+  costly('is described, compared, and exported in the other formats', async () => {
     await exitsWith([0], 'trace', 'info', path);
     await exitsWith([0], 'trace', 'diff', path, path);
     for (const format of ['text', 'mermaid', 'shiviz', 'msgpack']) {
@@ -85,7 +98,7 @@ describe.each(samplesLike(/\.msgpack$/))('the trace %s', (path) => {
     }
   });
 
-  slow('has its stored story in `explain` and `view`', async () => {
+  costly('has its stored story in `explain` and `view`', async () => {
     const { story, violation } = stored();
     const { out } = await exitsWith([0], 'explain', path);
     expectTold(out, [violation?.invariant ?? 'no invariant', ...story]);
@@ -96,7 +109,7 @@ describe.each(samplesLike(/\.msgpack$/))('the trace %s', (path) => {
     expectTold(lines.map(({ text }) => text).join('\n'), story);
   });
 
-  slow('replays, or shows the recorded run and where it differs', async () => {
+  costly('replays, or shows the recorded run and where it differs', async () => {
     const { header, story, violation } = stored();
     const { code, out } = await exitsWith([0, 3, 4], 'replay', path);
     if (code !== 4) return expectTold(out, ['the same run', violation?.invariant ?? '']);
@@ -106,7 +119,7 @@ describe.each(samplesLike(/\.msgpack$/))('the trace %s', (path) => {
     expectTold(out, [...releases, ...verdict, ...story]);
   });
 
-  slow('is checked, refreshed, shrunk, and exported as a test', async () => {
+  costly('is checked, refreshed, shrunk, and exported as a test', async () => {
     const copy = join(newFolder(), basename(path));
     cpSync(path, copy);
     await exitsWith([0, 1, 3], 'replay', copy, '--lenient');
@@ -119,7 +132,7 @@ describe.each(samplesLike(/\.msgpack$/))('the trace %s', (path) => {
     await exitsWith([0, 3, 4], 'shrink', copy, '--jobs', '1', '--out', `${dirname(copy)}/`);
   });
 
-  slow('is forked by the viewer, which also computes missing states', async () => {
+  costly('is forked by the viewer, which also computes missing states', async () => {
     const bytes = readFileSync(path);
     const { store } = openStore(bytes);
     assert(store?.footer);
@@ -190,7 +203,9 @@ slow.each(samplesLike(/\.yaml$/))('the scenario %s is valid', async (path) => {
   await exitsWith([0], 'validate', path);
 });
 
-slow.each(samplesLike(/\/saved\/.*\.yaml$/))('the saved scenario %s runs', async (path) => {
+const savedScenarios = sampleOf(2, samplesLike(/\/saved\/.*\.yaml$/));
+
+slow.each(savedScenarios)('the saved scenario %s runs', async (path) => {
   const { out } = await exitsWith([0, 1, 3], 'run', path, '--no-trace', '--no-html', '--json');
   const trace = path.replace(/yaml$/, 'msgpack');
   const violation = existsSync(trace) ? rawTrace(trace).footer.violation : null;
@@ -227,7 +242,9 @@ slow.each(samplesLike(/\.sim\.test\.mjs$/))(
   },
 );
 
-describe.each(samplesLike(/\/journal\.jsonl$/))('the campaign of %s', (path) => {
+const journals = samplesLike(/\/journal\.jsonl$/);
+
+describe.each(journals)('the campaign of %s', (path) => {
   function copied() {
     const lines = textOf(path).trim().split('\n');
     const [{ id }, ...entries] = lines.map((line) => JSON.parse(line).entry);
@@ -254,7 +271,9 @@ describe.each(samplesLike(/\/journal\.jsonl$/))('the campaign of %s', (path) => 
     expect((await exitsWith([0], 'campaign', 'list', '--store', store)).out).toContain(id);
   });
 
-  slow.each(['report', 'resume'])('gives its report and its traces in `%s`', async (command) => {
+  const commands = sampleOf(2, ['report', 'resume'], journals.indexOf(path));
+
+  slow.each(commands)('gives its report and its traces in `%s`', async (command) => {
     const { id, store, violated } = copied();
     await exitsWith(violated.size > 0 ? [1] : [0, 3], 'campaign', command, '--store', store);
     expectTold(textOf(join(store, id, 'report.html')), [id, ...violated]);

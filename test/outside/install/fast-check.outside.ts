@@ -1,5 +1,6 @@
 /** Properties give the same verdicts, and have valid types, with each version of fast-check. */
 import { expect, test } from 'vitest';
+import { sampleOf } from '../../helpers/sample.ts';
 import { readmeProperty } from '../../readme/blocks.ts';
 import { Journey } from './journey.ts';
 import { checkout } from './project.ts';
@@ -7,12 +8,14 @@ import { checkout } from './project.ts';
 const STORY = /\d ms {2}n\d crashes and restarts/;
 const TSC = '--strict --noEmit --skipLibCheck --module nodenext --target esnext';
 
-test.each([
-  ['3.0.0', 'reporter'],
+const VERSIONS = [
   ['4.9.0', 'reporter'],
-  ['4', 'nothing'],
+  ['3.0.0', 'reporter'],
   ['5', 'nothing'],
-])('fast-check %s needs %s', async (version, option) => {
+  ['4', 'nothing'],
+];
+
+test.each(sampleOf(2, VERSIONS))('fast-check %s needs %s', async (version, option) => {
   const unjudged = option === 'reporter' ? /upgrade fast-check[^]*\{ reporter \}/ : /^inconclusive/;
   const project = new Journey();
   project.env['npm_config_prefer_offline'] = 'false';

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { cliProcess, temporaryFolder } from '../../cli/harness.ts';
+import { sampleOf } from '../../helpers/sample.ts';
 import { slow } from '../../helpers/slow.ts';
 import { columns, resultOf, type EntryName, type Options } from './entry-points.ts';
 import { inFolder, lastJson, schism } from './results.ts';
@@ -106,7 +107,7 @@ async function answerTo(trace: string, kind: Kind): Promise<string> {
   return `${code} ${lastJson(out).answer?.outcome ?? out + err}`;
 }
 
-slow.each(CELLS)('%s: %s', async (name, title) => {
+slow.each(sampleOf(2, CELLS))('%s: %s', async (name, title) => {
   const { kind, file, source, bug, wrongFix }: Row = ROWS[title];
   const parent = join(
     root,

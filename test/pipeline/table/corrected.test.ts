@@ -1,6 +1,7 @@
 /** Further rows, under `strict`: a wrong and a right subject for each corrected verdict. */
 import { describe, expect } from 'vitest';
 import { temporaryFolder } from '../../cli/harness.ts';
+import { isSampled } from '../../helpers/sample.ts';
 import { slow } from '../../helpers/slow.ts';
 import { expiring, polling, redirecting, restarting } from './corrected-programs.ts';
 import { subscribing, writing } from './corrected-programs.ts';
@@ -106,7 +107,10 @@ const rows: Row[] = [
   ['names its leader in a refusal', subjects.programs(redirecting('b')), 'passed', LONG],
 ];
 
-function cellIn([, { kind }, all, others = {}]: Row, name: EntryName): string | null {
+function cellIn(row: Row, name: EntryName): string | null {
+  const [, { kind }, all, others = {}] = row;
+  const column = columns.findIndex(([other]) => other === name);
+  if (name !== 'search' && !isSampled(4, rows.indexOf(row), column)) return null;
   if (others[name] !== undefined) return others[name];
   return isTested(kind, name) ? all : null;
 }

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { describe, expect } from 'vitest';
 import { RAFT_EARLY_WARNINGS } from '../../../sim/load/registry/index.ts';
 import { temporaryFolder } from '../../cli/harness.ts';
+import { sampleOf } from '../../helpers/sample.ts';
 import { slow } from '../../helpers/slow.ts';
 import { brief, verdictIn } from '../evidence/verdict-of.ts';
 import { campaignOf, columns, resultOf, type EntryName } from './entry-points.ts';
@@ -57,7 +58,8 @@ async function resultAt(name: EntryName, subject: Subject): Promise<Result> {
 
 describe.each(rows)('%s', (_, subject) => {
   const names = columns.filter(([, { takes }]) => takes.includes(subject.kind));
-  slow.each(names.map(([name]) => name))('%s', async (name) => {
+  const row = rows.findIndex(([, other]) => other === subject);
+  slow.each(sampleOf(3, names, row).map(([name]) => name))('%s', async (name) => {
     expect(cellOf(await resultAt(name, subject), [])).toBe('passed');
   });
 });

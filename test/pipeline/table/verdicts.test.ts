@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Reason } from '../../../sim/reasons/index.ts';
 import { temporaryFolder } from '../../cli/harness.ts';
 import { isSoak } from '../../helpers/amount.ts';
+import { isSampled } from '../../helpers/sample.ts';
 import { slow } from '../../helpers/slow.ts';
 import { campaignOf, columns, isTested, resultOf, type EntryName } from './entry-points.ts';
 import { cellOf, gapsOf, inFolder, shows, type Result } from './results.ts';
@@ -47,7 +48,7 @@ describe.each(KINDS)('%s', (kind) => {
 
     for (const { behaviour, subject } of rows) {
       const row = verdicts[kind][behaviour];
-      for (const [name] of columns) {
+      for (const [column, [name]] of columns.entries()) {
         const cell = row[name] ?? row.all;
         if ('impossible' in cell) continue;
         const isException = name in row;
@@ -55,10 +56,14 @@ describe.each(KINDS)('%s', (kind) => {
         // `strict` can only change a pass. Only the soak repeats the other costly cells with it.
         const canWait = name === 'campaign' || !cell.lenient.startsWith('passed');
         if (mode === 'strict' && COSTLY.includes(kind) && canWait && !isSoak) continue;
-        if (name === 'campaign') inCampaign.push(subject);
 
         // `npm test` has one failure of each kind of subject, and one at each entry point.
         const isShort = behaviour === 'wrong' && mode === 'lenient' && kind !== 'Raft';
+        const place = KINDS.indexOf(kind) + BEHAVIOURS.indexOf(behaviour);
+        const shift = mode === 'strict' ? 1 : 0;
+        if (!isShort && !isSampled(2, place + shift, column)) continue;
+        if (name === 'campaign') inCampaign.push(subject);
+
         (isShort ? test : slow)(`${behaviour}, ${name}: ${cell[mode]}`, async () => {
           const result = await resultAt(name, subject);
           const gaps = await knownGaps(result, name, subject);

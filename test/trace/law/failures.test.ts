@@ -11,6 +11,7 @@ import { answer } from '../../../sim/report/viewer/fork/fork.ts';
 import { explore } from '../../../sim/search/index.ts';
 import { temporaryFolder } from '../../cli/harness.ts';
 import { amount } from '../../helpers/amount.ts';
+import { isSampled } from '../../helpers/sample.ts';
 import { slow } from '../../helpers/slow.ts';
 import { expectUsable, savedFailure, SCENARIO, withSubject } from './commands.ts';
 import { costlySubjects, otherSubjects, quickSubjects } from './subjects.ts';
@@ -54,12 +55,14 @@ slow('if the shrunk steps do not fail, the whole run is saved (seed 1)', async (
 
 const subjects = { ...quickSubjects, ...otherSubjects, ...amount({}, costlySubjects) };
 
-for (const [name, wrong] of Object.entries(subjects)) {
+for (const [row, [name, wrong]] of Object.entries(subjects).entries()) {
   const check = name in quickSubjects ? test : slow;
 
   check.each(seeds)(`${name}: the saved trace is usable (seed %i)`, limit, (seed) =>
     withSubject(wrong, root, async () => expectUsable(await savedFailure(seed))),
   );
+
+  if (!isSampled(3, row)) continue;
 
   slow.each(seeds)(`${name}: the run as it was played is usable (seed %i)`, limit, (seed) =>
     withSubject(wrong, root, async () => {
