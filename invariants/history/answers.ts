@@ -53,7 +53,8 @@ export function findMalformedAnswer(
   history: ClientHistory,
   kind: OperationsKind,
 ): MalformedAnswer | null {
-  for (const [position, { input, output, outcome }] of history.entries()) {
+  for (let position = 0; position < history.length; position++) {
+    const { input, output, outcome } = item(history, position);
     if (outcome !== 'ok' || output === undefined) continue;
     const expected = shapes[kind](input, output);
     if (expected !== null) return malformedAt(history, kind, position, expected);

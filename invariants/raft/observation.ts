@@ -76,7 +76,8 @@ function observationOf(state: RaftObservation): ServerObservation | string {
   };
   const role = state.role.toLowerCase();
   const { votedFor, electorates } = state;
-  return {
+  // A spread of each optional field would take longer than all checks of the observation.
+  const seen: Writable<ServerObservation> = {
     role,
     epoch: term,
     leads: role === 'leader',
@@ -84,18 +85,33 @@ function observationOf(state: RaftObservation): ServerObservation | string {
     decided: commitIndex,
     applied: state.lastApplied ?? commitIndex,
     log,
-    ...(cluster !== undefined && { cluster }),
-    ...(electionTimeoutMs !== undefined && { electionTimeoutMs }),
-    ...(isVote(votedFor) && { votedFor: String(votedFor) }),
-    ...(NO_VOTE.has(votedFor) && { hasNoVote: true }),
-    ...(isOtherThanMajority(state) && { hasOwnQuorum: true }),
-    ...(isElectorates(electorates) && { electorates: withoutEmptyGroups(electorates) }),
   };
+  if (cluster !== undefined) seen.cluster = cluster;
+  if (electionTimeoutMs !== undefined) seen.electionTimeoutMs = electionTimeoutMs;
+  if (isVote(votedFor)) seen.votedFor = String(votedFor);
+  if (NO_VOTE.has(votedFor)) seen.hasNoVote = true;
+  if (isOtherThanMajority(state)) seen.hasOwnQuorum = true;
+  const groups = groupsIn(electorates);
+  if (groups !== null) seen.electorates = groups;
+  return seen;
 }
 
-/** Outside of joint consensus the second group may be reported empty. It needs no majority. */
-function withoutEmptyGroups(electorates: Electorates): Electorates {
-  return electorates.filter((voters) => voters.length > 0);
+type Writable<Value> = { -readonly [Field in keyof Value]: Value[Field] };
+
+/**
+ * Null unless it is lists of names. Outside of joint consensus the second group may be reported
+ * empty. It needs no majority, and is left out. V8 is slow with the methods of a frozen array.
+ */
+function groupsIn(value: unknown): Electorates | null {
+  if (!Array.isArray(value)) return null;
+  const groups: string[][] = [];
+  for (let i = 0; i < value.length; i++) {
+    const group: unknown = value[i];
+    if (!Array.isArray(group)) return null;
+    for (let k = 0; k < group.length; k++) if (typeof group[k] !== 'string') return null;
+    if (group.length > 0) groups.push(group as string[]);
+  }
+  return groups;
 }
 
 function isOtherThanMajority(state: RaftObservation): boolean {
@@ -109,12 +125,6 @@ const NO_VOTE = new Set<unknown>([null, '', -1]);
 /** Any other value means no vote. It is no error, because users' rules may read this field too. */
 function isVote(value: unknown): value is string | number {
   return isCount(value) || (typeof value === 'string' && value !== '');
-}
-
-function isElectorates(value: unknown): value is Electorates {
-  const isGroup = (group: unknown): boolean =>
-    Array.isArray(group) && group.every((name) => typeof name === 'string');
-  return Array.isArray(value) && value.every(isGroup);
 }
 
 const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && (value as number) >= 0;
@@ -136,12 +146,11 @@ function fieldProblems(shown: Fields): string[] {
   expect('electionTimeoutMs', timeout, typeof timeout === 'number' && timeout > 0, 'a number');
   const electorates = shown['electorates'] ?? [];
   const groups = "lists of host names, such as [['raft-1', 'raft-2', 'raft-3']]";
-  expect('electorates', electorates, isElectorates(electorates), groups);
+  expect('electorates', electorates, groupsIn(electorates) !== null, groups);
   if (snapshot === undefined || snapshot === null) return problems;
-  for (const field of ['lastIncludedIndex', 'lastIncludedTerm']) {
-    const value = isObject(snapshot) ? snapshot[field] : undefined;
-    expect(`snapshot.${field}`, value, isCount(value), COUNT);
-  }
+  const { lastIncludedIndex: index, lastIncludedTerm: lastTerm } = Object(snapshot) as Fields;
+  expect('snapshot.lastIncludedIndex', index, isCount(index), COUNT);
+  expect('snapshot.lastIncludedTerm', lastTerm, isCount(lastTerm), COUNT);
   return problems;
 }
 
@@ -151,7 +160,8 @@ function logProblem(entries: readonly unknown[], first: number, base: number): s
     const snapshot = 'snapshot: { lastIncludedIndex, lastIncludedTerm }';
     return wrong('log[0].index', first, `${base + 1}, or ${snapshot} for the entries before it`);
   }
-  for (const [i, entry] of entries.entries()) {
+  for (let i = 0; i < entries.length; i++) {
+    const entry = entries[i];
     if (!isObject(entry)) return wrong(`log[${i}]`, entry, 'an entry with a term');
     const { term } = entry;
     const index = entry['index'] ?? first + i;

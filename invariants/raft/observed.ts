@@ -309,6 +309,7 @@ class Observed implements Monitor, WarningSource {
   }
 
   private noteFields(observation: ServerObservation): void {
+    if (this.lackingField.length === 0) return;
     const isLacking = ({ needs }: StepRule): boolean =>
       needs !== undefined && observation[needs] === undefined;
     if (!this.lackingField.every(isLacking))
@@ -411,7 +412,8 @@ function follow(before: Copy, view: LogView, name: string): Log<Copied> {
   else log.reset(base, baseTerm);
   log.truncate(view.lastIndex);
   for (let index = base + 1; index <= view.lastIndex; index++) {
-    const [term, command] = [view.termAt(index), commandOf(view.at?.(index))];
+    const term = view.termAt(index);
+    const command = commandOf(view.at?.(index));
     const known = log.at(index);
     if (known?.term === term && isSameData(known.command, command)) continue;
     log.truncate(index - 1);

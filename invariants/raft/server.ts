@@ -138,10 +138,18 @@ export function isSameData(a: unknown, b: unknown): boolean {
   if (Object.is(a ?? null, b ?? null) || a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
   if (Array.isArray(a) !== Array.isArray(b)) return false;
-  const [first, second] = [a as Record<string, unknown>, b as Record<string, unknown>];
-  if (Array.isArray(a) && a.length !== second['length']) return false;
-  return (
-    Object.keys(first).every((key) => isSameData(first[key], second[key])) &&
-    Object.keys(second).every((key) => Object.hasOwn(first, key) || isSameData(null, second[key]))
-  );
+  if (Array.isArray(a)) return isSameList(a, b as unknown[]);
+  const first = a as Record<string, unknown>;
+  const second = b as Record<string, unknown>;
+  for (const key of Object.keys(first)) if (!isSameData(first[key], second[key])) return false;
+  for (const key of Object.keys(second)) {
+    if (!Object.hasOwn(first, key) && !isSameData(null, second[key])) return false;
+  }
+  return true;
+}
+
+function isSameList(a: readonly unknown[], b: readonly unknown[]): boolean {
+  if (a.length !== b.length) return false;
+  for (let i = 0; i < a.length; i++) if (!isSameData(a[i], b[i])) return false;
+  return true;
 }

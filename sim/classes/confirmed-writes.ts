@@ -41,17 +41,42 @@ class ConfirmedWrites implements Monitor {
   private hasAppended = false;
   /** By node, the last step that was looked at. */
   private known: (Step | null | undefined)[] = [];
+  /** By node, an observation that leaves these entries as they are. Forks may share it. */
+  private readonly compared: { seen: ServerObservation; open: readonly Appended[] }[] = [];
 
   afterEvent(world: WorldView, index: number): Finding | null {
     const node = world.nodes[index] as NodeView;
     const inputs = (node.state as ClassState | null)?.$inputs;
     const seen = inputs?.observation;
     if (!inputs || !seen) return null;
-    const steps = stepsTo(inputs.last, (step) => step === this.known[index]);
+    const known = this.known[index];
+    const steps = stepsTo(inputs.last, (step) => step === known);
     this.known[index] = inputs.last;
     for (const step of steps) this.noteAppend(step, world.eventIndex);
-    if (this.open.length > 0) this.open = this.open.flatMap((one) => after(one, seen));
-    for (const request of steps.flatMap(({ confirmed = [] }) => confirmed)) {
+    this.follow(index, seen);
+    for (const { confirmed } of steps) {
+      const finding = confirmed && this.check(confirmed, world, node, seen);
+      if (finding) return finding;
+    }
+    return null;
+  }
+
+  /** Updates the open entries after an observation of the node. Most leave them as they are. */
+  private follow(node: number, seen: ServerObservation): void {
+    const { open, compared } = this;
+    if (open.length === 0) return;
+    if (compared[node]?.seen === seen && compared[node].open === open) return;
+    if (open.every((one) => after(one, seen) === one)) compared[node] = { seen, open };
+    else this.open = open.map((one) => after(one, seen)).filter((one) => one !== null);
+  }
+
+  private check(
+    confirmed: readonly Request[],
+    world: WorldView,
+    node: NodeView,
+    seen: ServerObservation,
+  ): Finding | null {
+    for (const request of confirmed) {
       this.judged ||= this.hasAppended;
       const entry = this.open.find((one) => one.request === request);
       if (entry === undefined || (!entry.isReplaced && isOnMajority(world, entry, seen))) continue;
@@ -72,22 +97,23 @@ class ConfirmedWrites implements Monitor {
     const { lastIndex: index } = now.log;
     if (!now.leads || index !== old.log.lastIndex + 1) return;
     const command = commandOf(now.log.at?.(index));
-    const entry = { request: input.request, index, term: now.epoch, command, event };
-    this.open = [...this.open, { ...entry, isReplaced: false }].slice(-MOST_OPEN);
+    const { request } = input;
+    const entry = { request, index, term: now.epoch, command, event, isReplaced: false };
+    this.open = [...this.open, entry].slice(-MOST_OPEN);
     this.hasAppended = true;
   }
 }
 
 /** The entry after a server's observation. It is no longer open if its write may be committed. */
-function after(entry: Appended, { log, decided }: ServerObservation): Appended[] {
-  if (log === null) return [entry];
+function after(entry: Appended, { log, decided }: ServerObservation): Appended | null {
+  if (log === null) return entry;
   // A server that has lost its lead may pass the command on to the next leader.
-  if (hasCommandElsewhere(log, entry)) return [];
-  if (decided < entry.index || log.lastIndex < entry.index || entry.isReplaced) return [entry];
+  if (hasCommandElsewhere(log, entry)) return null;
+  if (decided < entry.index || log.lastIndex < entry.index || entry.isReplaced) return entry;
   const base = log.firstIndex - 1;
   const isOther =
     entry.index < base ? log.termAt(base) < entry.term : log.termAt(entry.index) !== entry.term;
-  return isOther ? [{ ...entry, isReplaced: true }] : [];
+  return isOther ? { ...entry, isReplaced: true } : null;
 }
 
 function hasCommandElsewhere(log: LogView, { index, term, command }: Appended): boolean {

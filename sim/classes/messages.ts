@@ -15,15 +15,23 @@ export type Envelope = Fields & {
 const WORD = /^[A-Za-z_][\w.-]{0,39}$/;
 const TYPE_FIELDS = ['type', 'kind', 'method', 'rpc', 'op', 'action', 'tag', '_tag', 'name'];
 const TYPE_IN_JSON = /"(?:type|kind|method)":"([^"]+)"/;
-const RESERVED = ['stream', '$body', '$call', '$reply'];
 const LONGEST_VALUE = 60;
+const MOST_WORDS = 1000;
 
+/** The types that have matched `WORD`. A lookup is faster than the match. */
+const words = new Set<string>();
+
+/** `body` is frozen. */
 export function envelopeOf(body: Plain, call?: string): Envelope {
   const type = typeOf(body);
-  const isFlat = isFields(body) && body['type'] === type && !RESERVED.some((name) => name in body);
-  const envelope = isFlat ? (body as Envelope) : { type, $body: body };
-  if (call === undefined) return Object.freeze(envelope);
+  const isFlat = isFields(body) && body['type'] === type && !hasReservedField(body);
+  const envelope = isFlat ? (body as Envelope) : Object.freeze({ type, $body: body });
+  if (call === undefined) return envelope;
   return Object.freeze(Object.assign({}, envelope, { $call: call }));
+}
+
+function hasReservedField({ stream, $body, $call, $reply }: Fields): boolean {
+  return stream !== undefined || $body !== undefined || $call !== undefined || $reply !== undefined;
 }
 
 export function replyTo({ type, $call = '' }: Envelope, body: Plain): Envelope {
@@ -39,10 +47,17 @@ export function bodyOf(envelope: Envelope): Plain {
 
 export function typeOf(body: unknown): string {
   const written = writtenType(body);
-  if (typeof written === 'string' && WORD.test(written)) return written;
+  if (typeof written === 'string' && isWord(written)) return written;
   if (typeof written === 'number') return `Type${written}`;
   const word = typeof written === 'string' ? written.replaceAll(/\W+/g, '_') : '';
   return WORD.test(word) ? word : 'Message';
+}
+
+function isWord(text: string): boolean {
+  if (words.has(text)) return true;
+  if (!WORD.test(text)) return false;
+  if (words.size < MOST_WORDS) words.add(text);
+  return true;
 }
 
 function writtenType(body: unknown): unknown {

@@ -56,6 +56,7 @@ export class ClassProcess {
     );
     this.instance.own.globals['fetch'] = () => refuse('fetch');
     processes.set(this.instance, this);
+    this.instance.timers.keepNoLists();
     this.instance.own.isStrict = true;
     this.instance.own.digests = code.digests;
     this.instance.holding.add({ holds: true });

@@ -91,8 +91,8 @@ export function classProtocol(
       const isNew = name in seen && (before === blank || !(name in before));
       if (isNew) effects.noteFact?.(runFact('field-filled', name));
     }
-    for (const name of Object.keys(before)) if (!(name in seen)) delete state[name];
-    Object.assign(state, seen);
+    for (const name in before) if (seen[name] === undefined) delete state[name];
+    for (const name in seen) if (!Object.is(seen[name], before[name])) state[name] = seen[name];
   }
 
   function onMessage(state: ClassState, from: string, envelope: Envelope, effects: Actions): void {
@@ -201,8 +201,9 @@ function perform(output: Output, state: ClassState, effects: Actions, steady: nu
 
 /** A table that has a handler for every name. */
 function tableOf<Handler>(handlerFor: (name: string) => Handler): Record<string, Handler> {
+  const known = new Map<string, Handler>();
   const get = (_: object, name: string | symbol) =>
-    typeof name === 'string' ? handlerFor(name) : undefined;
+    typeof name === 'string' ? known.getOrInsertComputed(name, handlerFor) : undefined;
   return new Proxy(
     {},
     {

@@ -21,17 +21,22 @@ const KNOWN_FIELDS = new Set<string>([
 
 const LONGEST_QUOTE = 160;
 
+type Stage = RecordFacts['command']['stage'];
+
+/** By the command's type. Each request needs two, and a fact is slow to make. */
+const factsWithoutError = new Map<string, Partial<Record<Stage, RunFact>>>();
+
 /** The known fields that `observe` has returned, and that its copy lacks: they hold no data. */
 export function emptyFieldsOf(returned: object, copy: Fields): string[] {
   return Object.keys(returned).filter((name) => KNOWN_FIELDS.has(name) && !(name in copy));
 }
 
 /** The text of an error has no numbers here, so that many runs count the same fact. */
-export function commandFact(
-  type: string,
-  stage: RecordFacts['command']['stage'],
-  error = '',
-): RunFact {
+export function commandFact(type: string, stage: Stage, error = ''): RunFact {
+  if (error === '') {
+    const known = factsWithoutError.getOrInsertComputed(type, () => ({}));
+    return (known[stage] ??= runFact('command', { type, stage, error }));
+  }
   const text = error.replaceAll(/\d+/g, '#').slice(0, LONGEST_QUOTE);
   return runFact('command', { type, stage, error: text });
 }

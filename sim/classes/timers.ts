@@ -2,6 +2,7 @@
  * Shows the timers of a node to the engine, so that a strategy can choose among them. A timer may
  * be late, but as in Node it never overtakes an earlier one of its node.
  */
+import { timerId } from '../engine/index.ts';
 import type { Timer, Timers } from '../programs/node/index.ts';
 import { titleOf } from './timer-titles.ts';
 
@@ -55,6 +56,8 @@ export class TimerSlots {
   private readonly ids = new Map<string, Slot>();
   /** The name of the timer that seems to count ticks. */
   private ticker: string | null = null;
+  /** The `version` of the timers at the last update. */
+  private version = -1;
 
   constructor(timers: Timers, onTimeout: unknown) {
     this.timers = timers;
@@ -62,7 +65,7 @@ export class TimerSlots {
   }
 
   find(name: string, key: string): Timer | undefined {
-    return this.ids.get(`${name}/${key}`)?.timer;
+    return this.ids.get(timerId(name, key))?.timer;
   }
 
   private nameOf(timer: Called): string {
@@ -78,16 +81,20 @@ export class TimerSlots {
   /** The engine has fired it. If an earlier timer ran in its place, `update` sets it again. */
   renew(timer: Timer): void {
     const slot = this.slots.get(timer);
-    if (slot !== undefined) slot.order = -1;
+    if (slot === undefined) return;
+    slot.order = -1;
+    this.version = -1;
   }
 
   /** Adds what the engine must change. `silent` names a timer that has just fired in vain. */
   update(changes: Pick<TimerChange[], 'push'>, isStart: boolean, silent: string | null): void {
+    if (this.version === this.timers.version) return;
+    this.version = this.timers.version;
     for (const slot of this.slots.values()) {
       const { name, key, timer, order } = slot;
       if (timer.index >= 0 && timer.order === order) continue;
       this.slots.delete(timer);
-      this.ids.delete(`${name}/${key}`);
+      this.ids.delete(timerId(name, key));
       if (this.ofStart.has(timer)) this.routine = this.routine.filter((one) => one.timer !== timer);
       changes.push({ kind: 'timer', name, key, at: null });
       if (name === this.ticker && key === '') {
@@ -120,10 +127,10 @@ export class TimerSlots {
   /** The key is the lowest free one, so that removing an event renames few others. */
   private add(timer: Timer, name: string): Slot {
     let key = '';
-    for (let count = 2; this.ids.has(`${name}/${key}`); count++) key = String(count);
+    for (let count = 2; this.ids.has(timerId(name, key)); count++) key = String(count);
     const slot = { name, key, timer, order: timer.order };
     this.slots.set(timer, slot);
-    this.ids.set(`${name}/${key}`, slot);
+    this.ids.set(timerId(name, key), slot);
     return slot;
   }
 }
@@ -137,12 +144,14 @@ const namesBySource = new Map<string, string>();
 function nameOf({ _onTimeout: callback }: Called): string {
   const own = callback?.name ?? '';
   if (own !== '') return own.replaceAll(/bound |\W/g, '') || 'timer';
-  const source = String(callback);
-  let name = namesBySource.get(source);
+  // The realm's `toString` removes the probes, which takes longer than the event.
+  const compiled = callback === null ? '' : Function.prototype.toString.call(callback);
+  let name = namesBySource.get(compiled);
   if (name === undefined) {
+    const source = String(callback);
     const found = OWN_METHOD.exec(source) ?? EVENT.exec(source) ?? ANY_CALL.exec(source);
     name = found?.[1]?.replaceAll(' ', '-') ?? 'timer';
-    namesBySource.set(source, name);
+    namesBySource.set(compiled, name);
   }
   return name;
 }

@@ -73,15 +73,21 @@ function isOrdinary(value: unknown): boolean {
 
 function copyList(list: unknown[], old: Plain | undefined, replace: Replace, depth: number): Plain {
   const before = Array.isArray(old) ? (old as readonly Plain[]) : undefined;
-  const items: Plain[] = [];
-  let isSame = before?.length === list.length;
-  for (let i = 0; i < list.length; i++) {
-    const known = before?.[i];
+  const { length } = list;
+  let items: Plain[] | undefined = before?.length === length ? undefined : [];
+  for (let i = 0; i < length; i++) {
+    const known = before !== undefined && i < before.length ? before[i] : undefined;
     const item = copy(list[i], known, replace, depth);
-    isSame &&= Object.is(item, known);
-    items.push(item);
+    if (items === undefined && Object.is(item, known)) continue;
+    (items ??= firstItems(before as readonly Plain[], i)).push(item);
   }
-  return isSame ? (before as Plain) : Object.freeze(items);
+  return items === undefined ? (before as Plain) : Object.freeze(items);
+}
+
+function firstItems(from: readonly Plain[], count: number): Plain[] {
+  const items: Plain[] = [];
+  for (let i = 0; i < count; i++) items.push(from[i] as Plain);
+  return items;
 }
 
 function copyFields(value: Fields, old: Plain | undefined, replace: Replace, depth: number): Plain {
@@ -90,22 +96,28 @@ function copyFields(value: Fields, old: Plain | undefined, replace: Replace, dep
   // The copy begins at the first difference, because most of a log has none.
   let fields: Record<string, Plain> | undefined;
   let same = 0;
-  const names = Object.keys(value);
-  const isCompared = replace !== tagged && depth > FIELD_DEPTH;
-  const mustAgree = replace === decided || replace === logged;
-  expectContentInFields(value, names.length, isCompared, mustAgree);
-  for (const name of names) {
+  let count = 0;
+  const isObserved = replace === simplified && depth === FIELD_DEPTH;
+  // Only in this form of loop does V8 read the fields of any shape without a lookup.
+  for (const name in value) {
+    if (!Object.prototype.hasOwnProperty.call(value, name)) continue;
+    count++;
     const part: unknown = value[name];
     if (part === undefined || typeof part === 'function' || name === '__proto__') continue;
     const known = before?.[name];
-    const isObserved = replace === simplified && depth === FIELD_DEPTH;
-    const item = copy(part, known, isObserved ? replaceFor(value, name) : replace, depth);
+    const item =
+      typeof part === 'number' || typeof part === 'string'
+        ? part
+        : copy(part, known, isObserved ? replaceFor(value, name) : replace, depth);
     if (fields === undefined && oldNames[same] === name && Object.is(item, known)) same++;
     else (fields ??= firstFields(before, oldNames, same))[name] = item;
   }
+  const isCompared = replace !== tagged && depth > FIELD_DEPTH;
+  const mustAgree = replace === decided || replace === logged;
+  expectContentInFields(value, count, isCompared, mustAgree);
   const isSame = fields === undefined && before !== undefined && same === oldNames.length;
   if (isSame && replace === logged && hasHiddenFields(before, undefined)) return before;
-  const hidden = mustAgree ? hiddenFieldsIn(value, names.length, shown) : undefined;
+  const hidden = mustAgree ? hiddenFieldsIn(value, count, shown) : undefined;
   if (isSame && (!mustAgree || hasHiddenFields(before, hidden))) return before;
   const copied = Object.freeze(fields ?? firstFields(before, oldNames, same));
   if (hidden !== undefined) keepHiddenFields(copied, hidden);
@@ -241,7 +253,7 @@ export function restored(value: Plain | undefined, own: Builtins): unknown {
     }
   }
   const fields = own.object();
-  for (const name of Object.keys(value)) fields[name] = restored(value[name], own);
+  for (const name in value) fields[name] = restored(value[name], own);
   return fields;
 }
 

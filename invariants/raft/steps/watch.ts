@@ -63,7 +63,21 @@ export class StepWatch {
     reports[report.node] = report;
     const suspect: Step['suspect'] = (suspicion, explain) =>
       this.note(suspicion, report.state.currentTerm, explain);
-    const step = { report, previous, isSameProcess, reports, suspect, ...reader };
+    // A spread of `reader` would take longer than the checks.
+    const { world, isCurrent, heardAt, hasHeard, keptUntil, describe } = reader;
+    const step: Step = {
+      report,
+      previous,
+      isSameProcess,
+      reports,
+      suspect,
+      world,
+      isCurrent,
+      heardAt,
+      hasHeard,
+      keptUntil,
+      describe,
+    };
     for (const { id, checker } of this.checkers) {
       const finding = checker.onReport(step);
       if (finding !== null) return { ...finding, invariant: id };

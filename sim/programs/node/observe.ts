@@ -30,6 +30,14 @@ export function nowMs(): number {
 /** An adapter or an `operation` throws this if its request has had no effect, and never will. */
 export class NoEffect extends Error {
   override readonly name = 'NoEffect';
+
+  /** Refusals are frequent, and each frame of a stack costs as much as the refusal. */
+  constructor(...given: ConstructorParameters<ErrorConstructor>) {
+    const { stackTraceLimit } = Error;
+    Error.stackTraceLimit = Math.min(stackTraceLimit, 1);
+    super(...given);
+    Error.stackTraceLimit = stackTraceLimit;
+  }
 }
 
 /**

@@ -76,7 +76,8 @@ export class Realm {
     const shared = Object.fromEntries([...binary, ...errors].map((name) => [name, host[name]]));
     const own = vm.runInContext(`({ ${language.join(', ')} })`, context) as Names;
     const load = createRequire(import.meta.url);
-    const replaced = new Map([...linuxModules(), ['schism:runtime', runtimeModule]]);
+    // The exports of a module are getters, which are slower than the fields of a copy.
+    const replaced = new Map([...linuxModules(), ['schism:runtime', { ...runtimeModule }]]);
     const require = (name: string): unknown =>
       replaced.get(name.replace(/^node:/, '')) ?? load(name);
     for (const name of errors) this.joinErrors(name);

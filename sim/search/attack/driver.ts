@@ -35,6 +35,8 @@ export class Driver extends Dice {
   readonly seen = new SeenParts();
   /** What a class has sent, flat and oldest first. A broadcast is one entry, and a lie is none. */
   readonly truths = this.seen.said;
+  /** Only a plan with lies or views reads `truths`. */
+  keepsTruths = true;
   /** The type of the proposals that a leader sends from a timer, if it does. */
   timedProposal: unknown = null;
   /** The forms of the messages that a class has sent in other runs. */
@@ -83,7 +85,7 @@ export class Driver extends Dice {
 
   private noteMessage(event: PendingEvent): void {
     this.onMessage?.(event);
-    if (this.lie !== null || this.world.protocol.isClass !== true) return;
+    if (!this.keepsTruths || this.lie !== null || this.world.protocol.isClass !== true) return;
     this.seen.add(flattened(event.payload as Part), this.world.nodeIds[event.from]);
   }
 

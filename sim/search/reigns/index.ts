@@ -28,6 +28,7 @@ export const reigns: SearchStrategy = {
         return finishRun(context, number, world, world.counters.events - before);
       const horizons = MOST.horizons[cluster.rotatesLeaders ? 'rotating' : 'elected'];
       const driver = new Driver(world, context.seedOf(number), horizons * scope.horizon);
+      driver.keepsTruths = false;
       const plan = new Reigns({ driver, cluster, scope, style: drawStyle(driver) });
       driver.during(() => plan.play());
       return finishRun(context, number, world, world.counters.events - before);

@@ -77,7 +77,9 @@ export class Instance extends EventLoop implements Running {
 
   /** Sends the sockets' buffered output at the end of a tick. This runs no program code. */
   flush(): void {
-    for (const link of this.pendingOutput.splice(0)) link.flush();
+    const { pendingOutput } = this;
+    this.pendingOutput = [];
+    for (const link of pendingOutput) link.flush();
   }
 
   /** Schedules the next wake-up with the simulator, if its time has changed. */

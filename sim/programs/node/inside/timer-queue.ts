@@ -119,8 +119,10 @@ export class Timers {
   /** A binary heap, because every socket with a timeout has a timer. */
   private readonly heap: Timer[] = [];
   private readonly numbers = new Map<number, Timer>();
-  private readonly lists = new TimerLists();
+  private lists: TimerLists | null = new TimerLists();
   private added = 0;
+  /** Changes whenever a timer is scheduled or removed. */
+  version = 0;
   /** The number of timers that keep the process alive. */
   referenced = 0;
   /** Sees each new timer while its caller is on the stack. */
@@ -157,15 +159,20 @@ export class Timers {
     this.schedule(timer);
     return timer;
   }
+  /** For an owner that never calls `takeLate`, which alone needs Node's lists. */
+  keepNoLists(): void {
+    this.lists = null;
+  }
   add(timer: Timer): void {
     this.schedule(timer);
-    this.lists.add(timer, this.awakeAt);
+    this.lists?.add(timer, this.awakeAt);
   }
   private schedule(timer: Timer): void {
     // A program that has computed a deadline from a reading must find it reached.
     const { steady, latestReading = steady } = this.owner;
     timer.at = Math.max(steady, latestReading) + timer.ms;
     timer.order = this.added++;
+    this.version++;
     if (timer.hasRef()) this.referenced++;
     this.place(timer, this.heap.length);
   }
@@ -174,8 +181,9 @@ export class Timers {
     const { index } = timer;
     // A shared package may hold a timer of another node.
     if (index < 0 || this.heap[index] !== timer) return;
-    this.lists.remove(timer, this.awakeAt, keepsEmptyList);
+    this.lists?.remove(timer, this.awakeAt, keepsEmptyList);
     timer.index = -1;
+    this.version++;
     if (timer.hasRef()) this.referenced--;
     const last = this.heap.pop() as Timer;
     if (last !== timer) this.place(last, index);
@@ -214,7 +222,7 @@ export class Timers {
   /** Removes and yields the timers that are due at `now`, in the order of Node's lists. */
   *takeLate(now: number): Generator<Timer> {
     const due = this.heap.filter(({ at }) => at <= now);
-    for (const timer of this.lists.inOrder(due, this.next)) {
+    for (const timer of this.lists?.inOrder(due, this.next) ?? due) {
       // An earlier callback may have cleared or refreshed it.
       if (timer.index < 0 || timer.at > now) continue;
       this.remove(timer, false);
@@ -227,9 +235,10 @@ export class Timers {
   }
   drop(): void {
     for (const timer of this.heap.splice(0)) timer.index = -1;
+    this.version++;
     this.referenced = 0;
     this.numbers.clear();
-    this.lists.clear();
+    this.lists?.clear();
   }
 }
 

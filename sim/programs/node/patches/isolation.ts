@@ -51,13 +51,15 @@ function checksOf({ startOptions }: Running): Checks {
   return checks.get(program) as Checks;
 }
 
-function exchangeSettings([bytes, objects, listeners]: Settings): Settings {
-  const { defaultMaxListeners } = EventEmitter;
-  const before = [getDefaultHighWaterMark(false), getDefaultHighWaterMark(true)] as const;
-  if (before[0] !== bytes) setDefaultHighWaterMark(false, bytes);
-  if (before[1] !== objects) setDefaultHighWaterMark(true, objects);
-  if (defaultMaxListeners !== listeners) EventEmitter.defaultMaxListeners = listeners;
-  return [before[0], before[1], defaultMaxListeners];
+function exchangeSettings(wanted: Settings): Settings {
+  const bytes = getDefaultHighWaterMark(false);
+  const objects = getDefaultHighWaterMark(true);
+  const listeners = EventEmitter.defaultMaxListeners;
+  if (bytes === wanted[0] && objects === wanted[1] && listeners === wanted[2]) return wanted;
+  setDefaultHighWaterMark(false, wanted[0]);
+  setDefaultHighWaterMark(true, wanted[1]);
+  EventEmitter.defaultMaxListeners = wanted[2];
+  return [bytes, objects, listeners];
 }
 
 function addPatches(own: Changes, patches: readonly Patch[]): void {

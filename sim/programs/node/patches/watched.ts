@@ -57,11 +57,14 @@ class Snapshot {
     });
   }
   get isCurrent(): boolean {
-    const { owner, keys, properties } = this;
+    const { owner, keys, properties, changeable } = this;
     if (ownKeys(owner).length !== keys.length) return false;
     try {
-      for (const i of this.changeable) {
-        const [key, before] = [keys[i] as PropertyKey, properties[i] as PropertyDescriptor];
+      // Each run scans thousands of properties, so this loop allocates nothing.
+      for (let k = 0; k < changeable.length; k++) {
+        const i = changeable[k] as number;
+        const key = keys[i] as PropertyKey;
+        const before = properties[i] as PropertyDescriptor;
         const isData = before.writable !== undefined;
         if (isData && Object.is(owner[key], before.value)) continue;
         if (isData || !isSame(getOwnPropertyDescriptor(owner, key), before)) return false;

@@ -110,7 +110,8 @@ export abstract class EventLoop extends Machine {
         this.fail(error);
       }
     }
-    this.ticks.length = 0;
+    // Setting a length is slow, even that of an empty array.
+    if (this.tick > 0) this.ticks.length = 0;
     this.tick = 0;
   }
 
