@@ -4,11 +4,12 @@ import { Coverage } from '../programs/node/index.ts';
 import { compileClass, type ClassCode } from './code.ts';
 import { mistake } from './errors.ts';
 import { invariantsFor, type Checks } from './invariants.ts';
-import { exportsOf, probe } from './probe.ts';
+import { moduleOf, probe, type LoadedModule } from './probe.ts';
 import { ClassProcess, type Exports } from './process.ts';
 import { classProtocol } from './protocol.ts';
 import { requestsOf, type SearchRequest } from './requests.ts';
 import { stored } from './values.ts';
+import { parserOf } from './well-formed.ts';
 
 interface ClassRequest {
   /** The module's path as the scenario has it, and its absolute path. */
@@ -29,7 +30,7 @@ interface LoadedClass extends Checks {
 export type LoadClass = (request: ClassRequest) => LoadedClass;
 
 /** A property of `scenarios` opens the module again for each value. */
-const compiled = new Map<string, { readonly code: ClassCode; readonly exported: Exports }>();
+const compiled = new Map<string, LoadedModule & { readonly code: ClassCode }>();
 
 /** Throws if the module does not compile, or a node does not start. */
 export function loadClass({ name, path, nodes, options }: ClassRequest): LoadedClass {
@@ -37,11 +38,11 @@ export function loadClass({ name, path, nodes, options }: ClassRequest): LoadedC
   let module = compiled.get(key);
   if (module?.code.isCurrent() !== true) {
     const code = compileClass(name, path);
-    module = { code, exported: exportsOf(code) };
+    module = { code, ...moduleOf(code) };
     sharePackages(code, module.exported['sharedPackages']);
     compiled.set(key, module);
   }
-  const { code, exported } = module;
+  const { code, exported, process } = module;
   const probed = probe(
     code,
     nodes,
@@ -58,13 +59,15 @@ export function loadClass({ name, path, nodes, options }: ClassRequest): LoadedC
   if (searchRequests(options, names).length > 0 && !probed.takesCommands) {
     throw mistake(code, 'searchRequests', 'it lists commands, so a node must return submit too');
   }
-  const { signsOnlyWithHost } = exported;
+  const { signsOnlyWithHost, isWellFormed } = exported;
   if (signsOnlyWithHost !== undefined && typeof signsOnlyWithHost !== 'boolean') {
     throw mistake(code, 'signsOnlyWithHost', 'expected true or false');
   }
+  const parser = isWellFormed === undefined ? undefined : parserOf(code, process, isWellFormed);
+  const protocol = Object.assign(classProtocol(code, probed, signsOnlyWithHost), { parser });
   return {
     searchRequests,
-    protocol: coverage.watch(erase(classProtocol(code, probed, signsOnlyWithHost))),
+    protocol: coverage.watch(erase(protocol)),
     exported,
     seen: {
       ...Object.fromEntries(probed.emptyFields.map((name) => [name, undefined])),

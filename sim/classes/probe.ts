@@ -30,7 +30,13 @@ export interface Probed {
   readonly ignoredHook: string | undefined;
 }
 
-export function exportsOf(code: ClassCode): Exports {
+export interface LoadedModule {
+  readonly exported: Exports;
+  /** The process that has evaluated it. */
+  readonly process: ClassProcess;
+}
+
+export function moduleOf(code: ClassCode): LoadedModule {
   const process = new ClassProcess(code, 'n1', 1, () => {});
   const exported = supervised(() => loadedIn(process));
   const { refusedAddOn: addOn } = process.instance.own;
@@ -38,12 +44,13 @@ export function exportsOf(code: ClassCode): Exports {
     // A library imports its default storage, such as SQLite, even if it gets another.
     const unusable = placeholder(() => refuse(`the native add-on ${addOn}`, true));
     code.replaced.set(addOn, sourceWith(addOn, unusable));
-    return exportsOf(code);
+    return moduleOf(code);
   }
   if (process.failure !== null) throw process.failure;
   if (exported === null) throw mistake(code, 'the module', 'its top-level await never ends');
   const create = exported['default'];
-  if (typeof create === 'function' && !/^class\b/.test(String(create))) return exported;
+  if (typeof create === 'function' && !/^class\b/.test(String(create)))
+    return { exported, process };
   throw mistake(code, CREATE, 'expected a function (host) => ({ receive, submit, observe })');
 }
 

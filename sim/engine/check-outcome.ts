@@ -21,13 +21,18 @@ export type WhyUndecided =
   | `no-${'quiet-phase' | 'end' | 'quorum' | 'final-reads' | 'answer'}`
   | ('checker-gave-up' | 'event-limit' | 'known-failure');
 
-type WhyDropped =
-  /** The run had left its `bounds`. */
-  | 'beyond-bounds'
+export type LieDoubt =
   /** A lie had lacked a required field. */
   | 'malformed-lie'
   /** A lie had held a message from another run. */
   | 'borrowed-lie'
+  /** A class threw after a lie, and has not said which messages its parser accepts. */
+  | 'exception-after-lie';
+
+type WhyDropped =
+  | LieDoubt
+  /** The run had left its `bounds`. */
+  | 'beyond-bounds'
   /** The search kept a node down, and the check may need all nodes. */
   | 'node-down'
   /** The check fails in the added time without faults too. */

@@ -34,6 +34,9 @@ export const MALFORMED_LIE = 'malformed-lie';
 /** The same after a lie from another run, in a test that does not trust such lies. */
 export const BORROWED_LIE = 'borrowed-lie';
 
+/** The same for an exception after any lie to a class that has no `isWellFormed`. */
+export const EXCEPTION_AFTER_LIE = 'exception-after-lie';
+
 export const SPOILED_EVIDENCE = 'spoiled-evidence-accepted';
 
 export function warningsOfMonitor(monitor: Monitor, world: WorldView): readonly Warning[] {

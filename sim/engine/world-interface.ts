@@ -1,4 +1,5 @@
 /** The interfaces of a world, its configuration and its directors. world.ts implements them. */
+import type { LieDoubt } from './check-outcome.ts';
 import type { Hit } from './hits.ts';
 import type { DecisionsSoFar } from './nodes/decisions-so-far.ts';
 import type { KnownEntry, KnownInRun } from './known.ts';
@@ -265,15 +266,15 @@ export interface Counters {
 export interface Adversary {
   /** A lie that a real node may never get, with the warning that replaces a later violation. */
   readonly doubtfulLie?: {
-    readonly code: 'malformed-lie' | 'borrowed-lie';
+    readonly code: LieDoubt;
     readonly text: string;
   } | null;
   /** A `Warning` about what a lie has done. */
   readonly warning?: (Pick<Finding, 'message' | 'facts'> & { readonly id: string }) | null;
   /** Called when a message has been handled, before the invariants. */
   arrived?(world: World, event: PendingEvent): void;
-  /** Called when a correct node has thrown, before `doubtfulLie` is read. */
-  threw?(): void;
+  /** Called after an exception, before `doubtfulLie` is read. True if a lie may be its cause. */
+  threw?(world: World, actor: number): boolean;
   /** Chooses the Byzantine nodes. Called once, before any node starts. */
   begin(world: World): void;
   /** True from the moment a node is marked until the end of the run. */

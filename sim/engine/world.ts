@@ -389,9 +389,9 @@ class Cluster implements World {
       if (error instanceof AssertionError && this.adversary === null) throw error;
       // An error outside the handlers is not the node's behaviour. `start` counts as a handler.
       const isMistake = error instanceof ModuleError && error.what !== 'start';
-      if (!this.isByzantine(event.actor)) this.adversary?.threw?.();
-      // The user's function need not expect a malformed lie.
-      if (isMistake && !this.adversary?.doubtfulLie) throw error;
+      // After a lie, an error in the user's function counts like one in the class.
+      const isAfterLie = this.adversary?.threw?.(this, event.actor) === true;
+      if (isMistake && !isAfterLie) throw error;
       if (error instanceof NotSimulatedError) throw StormWatch.explained(this, error, event);
       // An exception at a Byzantine node is not a violation.
       if (this.isByzantine(event.actor)) return null;

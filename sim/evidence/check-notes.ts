@@ -1,7 +1,7 @@
 /** The notes that explain what became of the checks of a run. */
 import { endingIn, endOf, faultsToCome, isAwaited, outcomesIn } from '../engine/index.ts';
 import { stallCheckOf, UnderSearch } from '../engine/index.ts';
-import type { CheckNote, World } from '../engine/index.ts';
+import type { CheckNote, LieDoubt, World } from '../engine/index.ts';
 import { isMemberCheck, PROGRESS } from '../progress/index.ts';
 import { progressOwed } from '../faults/index.ts';
 import type { Scenario } from '../scenario/index.ts';
@@ -21,10 +21,7 @@ export function checkNotes(scenario: Scenario, world: World): CheckNote[] {
 }
 
 /** Why all checks have stopped before the end of the run, or null. */
-export function whyIgnored({
-  usage,
-  adversary,
-}: World): 'beyond-bounds' | 'malformed-lie' | 'borrowed-lie' | null {
+export function whyIgnored({ usage, adversary }: World): 'beyond-bounds' | LieDoubt | null {
   if (usage.ignored === null) return null;
   return adversary?.doubtfulLie?.code ?? 'beyond-bounds';
 }

@@ -2,6 +2,7 @@
 import {
   BORROWED_LIE,
   countsOf,
+  EXCEPTION_AFTER_LIE,
   MALFORMED_LIE,
   runFact,
   SPOILED_EVIDENCE,
@@ -63,7 +64,7 @@ function liarsIn(done: FaultAction): readonly string[] {
 }
 
 export function lieWarnings(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
-  const doubted = ([MALFORMED_LIE, BORROWED_LIE] as const).flatMap((code) => {
+  const doubted = ([MALFORMED_LIE, BORROWED_LIE, EXCEPTION_AFTER_LIE] as const).flatMap((code) => {
     const runs = Object.values(runsByCheck(tally, 'dropped', code)).reduce((sum, n) => sum + n, 0);
     return runs === 0 ? [] : [reason(code, { runs })];
   });

@@ -1,6 +1,5 @@
 /** A lie from another run accuses no right class that has signatures of its own. */
-import { expect, test } from 'vitest';
-import { mayHoldOwnSignatures } from '../../sim/search/attack/own-signatures.ts';
+import { expect } from 'vitest';
 import { slow } from '../helpers/slow.ts';
 import { classProject } from './project.ts';
 
@@ -8,7 +7,7 @@ const { search } = classProject();
 
 /** Each node approves one value for a slot, with a seal of its own. Three seals decide. */
 const sealing = (seal: string) => `
-  import { createHash, createHmac } from 'node:crypto';
+  import { createHmac } from 'node:crypto';
   const sealOf = (node, slot, value) => ${seal};
   export default (host) => {
     const [approved, seals, decisions] = [{}, {}, {}];
@@ -45,7 +44,8 @@ const BY_HMAC = sealing(`createHmac('sha256', node).update(slot + value).digest(
 const BY_HAND = sealing(
   `'s' + [...(node + slot + value)].reduce((sum, c) => (sum * 131 + c.charCodeAt(0)) % 1e12, 7)`,
 );
-const BY_DIGEST = sealing(`createHash('sha256').update(value).digest('hex')`);
+/** Its seals look like counters. */
+const BY_SHORT_MAC = BY_HAND.replace('1e12', '999_983');
 const LYING = {
   cluster_config: { nodes: 4 },
   network_assumptions: { byzantine: ['n1'] },
@@ -80,28 +80,16 @@ slow('a class that says that it has other signatures gets no such lie', async ()
   expect(code, text).toBe(0);
 });
 
-slow.each([
-  ['says so', `${BY_HAND} export const signsOnlyWithHost = true;`],
-  ['sends no other token', sealing("'ok'")],
-  ['sends digests of what its messages hold', BY_DIGEST],
-])('a class that signs only with the host, and %s, fails', async (_, source) => {
+slow('a class that says that it signs only with the host fails', async () => {
+  const source = `${BY_HAND} export const signsOnlyWithHost = true;`;
   const { code, text } = await search(source, LYING, FLAGS.with(0, '-n400'));
   expect(code, text).toBe(1);
   expect(text).toContain('a lie has a message from another run');
 });
 
-slow('a digest of a secret may be a MAC, so it accuses no class', async () => {
-  const source = sealing(
-    `createHash('sha256').update('secret of ' + node + slot + value).digest('hex')`,
-  );
-  const { code, text } = await search(source, LYING, FLAGS);
+slow('the look of a seal does not decide the verdict', async () => {
+  const { code, text } = await search(BY_SHORT_MAC, LYING, FLAGS);
   expect(code, text).toBe(3);
-});
-
-test('bytes may be a MAC, also as a list or as a text, but a few numbers are none', () => {
-  const bytes = Array.from({ length: 32 }, (_, i) => (37 * i) % 256);
-  const proofs = [bytes, bytes.join('.'), [1, 2, 3]];
-  expect(proofs.map((proof) => mayHoldOwnSignatures([{ proof }], []))).toEqual([true, true, false]);
 });
 
 slow('a test that expects the violation still finds it', async () => {

@@ -7,6 +7,7 @@ import { classProject, moduleWith } from './project.ts';
 
 const { folder, run, search } = classProject();
 const LYING = { cluster_config: { nodes: 4 }, network_assumptions: { byzantine: ['n1'] } };
+const NO_PARSER = 'export const isWellFormed = () => true;';
 
 /** n1 proposes, and three votes decide. They stay private, and each signature covers a digest. */
 const VOTERS = `
@@ -181,7 +182,7 @@ slow.each([
     assert.fail('valid for [' + valid + ']');
   }`;
   const schedule = [{ lie: { message: 'n2<-n1 Value', field: 'value', add: 1 } }];
-  const { text } = await run(moduleWith(body, receive), { ...LYING, schedule });
+  const { text } = await run(moduleWith(body, receive, NO_PARSER), { ...LYING, schedule });
   expect(text).toContain('valid for [8,8]');
 });
 
@@ -194,6 +195,7 @@ const QUOTING = moduleWith(
     if (type === 'Vote') return host.send('n3', { type: 'Proof', votes: [vote(7), theirs] });
     assert.fail('valid: ' + votes.map((one) => host.verify(one.by.signature, one.header.value)));
   }`,
+  NO_PARSER,
 );
 
 slow.each([

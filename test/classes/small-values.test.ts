@@ -1,4 +1,4 @@
-/** A short value in a class's message may be data, or name its kind. All use seed 1. */
+/** A short value in a class's message may be data, so a lie changes it. All use seed 1. */
 import { expect } from 'vitest';
 import { slow } from '../helpers/slow.ts';
 import { classProject } from './project.ts';
@@ -25,17 +25,4 @@ slow.each([
 ])('a node that sends %s also sends another value', async (message, decided) => {
   const { text } = await search(trusting(message, decided), LYING, FLAGS);
   expect(text).toContain('✗ consensus/agreement');
-});
-
-slow('an exception after what may be an unknown kind is only a warning', async () => {
-  const source = trusting("{ type: 'bft', t: 1 }", "({ 1: () => 'done' })[message.t]()");
-  const { code, text } = await search(source, LYING, FLAGS);
-  expect(code, text).toBe(0);
-  expect(text).toMatch(/a\s+correct\s+node\s+failed\s+in\s+\d+\s+of\s+the\s+runs/);
-});
-
-slow('an exception after a value that is surely data is reported', async () => {
-  const source = trusting("{ type: 'bft', value: 1 }", "({ 1: () => 'done' })[message.value]()");
-  const { code, text } = await search(source, LYING, FLAGS);
-  expect([code, text]).toEqual([2, expect.stringContaining('receive failed: TypeError')]);
 });

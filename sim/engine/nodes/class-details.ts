@@ -69,6 +69,13 @@ interface ClassPackages {
   readonly shared: ReadonlySet<string>;
 }
 
+/** The module's `isWellFormed`, for the engine's messages. */
+export interface Parser {
+  accepts(message: object): boolean;
+  /** For a true message. Throws a `ModuleError` if it is rejected. */
+  requireAccepted(message: object): void;
+}
+
 export interface WithClassDetails<State = object> {
   /** The positions that are decided without any command. Absent if it shows no decisions. */
   readonly decidedAtStart?: number;
@@ -81,6 +88,7 @@ export interface WithClassDetails<State = object> {
   hasUsedKey?(): boolean;
   /** Whether `host.sign` makes all of its signatures, if its module says so. */
   readonly signsOnlyWithHost?: boolean | undefined;
+  readonly parser?: Parser | undefined;
   /** Returns the digests that its nodes make during `work`. */
   digestsDuring?(work: () => void): readonly Digest[];
   /** Whether the timer has had one period since the node's start, and so is no growing timeout. */

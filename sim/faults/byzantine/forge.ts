@@ -2,7 +2,7 @@
  * The one way from a true message to a lie. An edit changes the message, and `lieOf` checks that
  * the result is well-formed and signs what its sender can sign. Plans only choose among the edits.
  */
-import { isEqual, isObject, type Plain } from '../../engine/index.ts';
+import { isEqual, isObject, type Plain, type WithClassDetails } from '../../engine/index.ts';
 import type { Alteration } from '../fault.ts';
 import { falseEvidence } from './edits/borrow.ts';
 import { definedLie, definedLies, forgeryOf } from './edits/claims.ts';
@@ -37,9 +37,10 @@ export const anyEdit: Edit = (forger, truth, to) =>
   (forger.oneOf(GENERAL) as Edit)(forger, truth, to);
 
 /**
- * The edited message as it is sent. Null if it fits no true message, of this run or of `known`.
- * With `known: 'any'`, it is meant to be malformed. `to` is an actor of the forger's world, or else
- * it says how the lie is tried on a receiver elsewhere.
+ * The edited message as it is sent. Null if the class's parser rejects it. Without a parser, it
+ * must fit a true message, of this run or of `known`. With `known: 'any'`, it is meant to be
+ * malformed. `to` is an actor of the forger's world, or else it says how the lie is tried on a
+ * receiver elsewhere.
  */
 export function lieOf(
   forger: Forger,
@@ -56,13 +57,16 @@ export function lieOf(
     typeof to === 'number'
       ? signedWithKeys(world, { from: node, to }, laidOut(edited))
       : signed(world, to, edited);
-  if (lie === null || known === 'any' || known?.fits(lie) === true) return lie as Plain;
-  const fits = (said: typeof seen.said, allowsNewCodes: boolean): boolean => {
+  if (lie === null) return null;
+  const { parser } = world.protocol as WithClassDetails;
+  if (parser !== undefined) return parser.accepts(lie) ? (lie as Plain) : null;
+  if (known === 'any' || known?.fits(lie) === true) return lie as Plain;
+  const fits = (said: typeof seen.said): boolean => {
     const truths = said.map(({ message }) => laidOut(message));
-    return new Forms(truths, isClass).fits(lie, allowsNewCodes);
+    return new Forms(truths, isClass).fits(lie);
   };
   // Most lies fit the latest message of their type, which is far cheaper to read than all.
-  const isFit = fits(seen.ofType(edited).slice(-1), false) || fits(seen.said, isClass);
+  const isFit = fits(seen.ofType(edited).slice(-1)) || fits(seen.said);
   return isFit ? (lie as Plain) : null;
 }
 

@@ -1,10 +1,10 @@
 /**
- * Whether a lie has the form of true messages. A handler need not defend against data that a parser
- * would reject: a missing field, a value of another type, or an unknown kind of record.
+ * Whether a lie has the fields and types of true messages. A handler need not defend against data
+ * that a parser would reject. This only withholds lies: one that fits may still be malformed.
  */
 import { isForkable } from '../../engine/index.ts';
 import type { Part } from './parts.ts';
-import { isPlace, isSignature, NAMES_A_TYPE } from './structure.ts';
+import { isSignature, NAMES_A_TYPE } from './structure.ts';
 
 /** The lists of fields that records have had, by their text. */
 type Layouts = Map<string, readonly string[]>;
@@ -15,9 +15,6 @@ interface Place {
   readonly layouts: Layouts;
   /** One of its values was data, so the field does not name the kind of its record. */
   isData: boolean;
-  count: number;
-  /** Its values that may name a kind. */
-  readonly codes: Set<unknown>;
 }
 
 /** A value in a message. `beside` are the fields of the record around it. */
@@ -29,17 +26,9 @@ interface Item {
 }
 
 const WORD = /^(?:[A-Za-z_-]{3,}|[A-Z]+)$/;
-/** A class may wrap its messages, and name their kinds `2`, `p1a` or `bft.vote/v1`. */
-const CODE = /^(?!n\d+$|(?:.*\d){5})[\w.:/-]+$/;
-/** A message of such a type is no envelope, so its codes are data. */
-const NAMES_A_STEP = /propos|prepare|commit|vote|accept|promise|decide|echo|ready|view|round/i;
-const NAMES_A_VALUE = /(?:value|digest|hash|block|decision|estimate)$/i;
-const NAMES_A_NODE = /(?:author|sender|signer|from|replica|node|proposer|voter)(?:_?id)?$/i;
 /** Each key of a table has a digit, as slots, nodes and digests do. So do a few fields. */
 const DATA_KEY = /\d/;
 const NUMBER_OR_NODE = /^n?\d+$/;
-/** The type of a class's message that names none in a usual field. Any field may then do so. */
-const UNTYPED = 'Message';
 
 export class Forms {
   private readonly places = new Map<string, Place>();
@@ -53,90 +42,44 @@ export class Forms {
   }
 
   add(message: Part): void {
-    const items = itemsIn(message);
-    const codes = items.filter((item) => mayNameKind(item, message['type'], this.ofClass));
-    const scopes = this.scopesOf(codes);
-    for (const item of items) {
+    for (const item of itemsIn(message)) {
       const { path, value, beside } = item;
-      const type = typeNameOf(value);
-      for (const place of scopes.map((scope) => this.placeAt(scope + path))) {
-        place.count++;
-        place.types.add(exactTypeOf(item));
-        if (type === 'record') withLayout(place.layouts, fieldsOf(value as Part));
-      }
-      if (codes.includes(item)) {
-        const kind = kindIn(item);
+      const place = this.placeAt(path);
+      place.types.add(exactTypeOf(item));
+      if (typeNameOf(value) === 'record') withLayout(place.layouts, fieldsOf(value as Part));
+      if (!isWord(value)) continue;
+      const kind = kindIn(item);
+      if (this.isKind(item, message))
         this.kinds.set(kind, withLayout(this.kinds.get(kind), beside));
-        this.placeAt(path).codes.add(value);
-      } else if (isWord(value)) this.placeAt(path).isData = true;
+      else place.isData = true;
     }
   }
 
-  /** With `allowsNewCodes`, a field that may as well be data can have any new value. */
-  fits(message: Part, allowsNewCodes = false): boolean {
-    const items = itemsIn(message);
-    const isCode = (item: Item): boolean => {
-      const place = this.places.get(item.path);
-      if (!isWord(item.value) || place?.isData === true) return false;
-      return !allowsNewCodes || namesKind(item, message) || place?.codes.has(item.value) === true;
-    };
-    const codes = items.filter(isCode);
-    const isKnownIn = (scope: string, item: Item): boolean => {
-      const place = this.places.get(scope + item.path);
+  fits(message: Part): boolean {
+    return itemsIn(message).every((item) => {
+      const { path, value, beside } = item;
+      const place = this.places.get(path);
       if (place?.types.has(exactTypeOf(item)) !== true) return false;
-      const { value } = item;
-      return typeNameOf(value) !== 'record' || hasLayout(place.layouts, fieldsOf(value as Part));
-    };
-    // The kind of a wrapped message is in a field that all of its type have.
-    const all = this.places.get(String(message['type']))?.count;
-    const always = codes.filter(({ path }) => this.places.get(path)?.count === all);
-    return (
-      this.scopesOf(always).every((scope) => items.every((item) => isKnownIn(scope, item))) &&
-      codes.every((item) => hasLayout(this.kinds.get(kindIn(item)), item.beside))
-    );
+      if (typeNameOf(value) === 'record') return hasLayout(place.layouts, fieldsOf(value as Part));
+      return !isWord(value) || place.isData || hasLayout(this.kinds.get(kindIn(item)), beside);
+    });
   }
 
-  /** Whether the message does not fit, and has a field that may be its kind or just data. */
-  doubts(message: Part): boolean {
-    const isUnclear = (item: Item): boolean =>
-      mayNameKind(item, message['type'], this.ofClass) && !namesKind(item, message);
-    return itemsIn(message).some(isUnclear) && !this.fits(message);
-  }
-
-  /** In a class, a code outside all lists may name the kind of the whole message. */
-  private scopesOf(codes: readonly Item[]): string[] {
-    const outer = codes.filter(({ path }) => this.ofClass && !path.includes('*'));
-    return ['', ...outer.map(({ path, value }) => `${path}=${String(value)} `)];
+  /** Only a class can say what its parser accepts. So a protocol gets no new word in any field. */
+  private isKind({ name, value }: Item, message: Part): boolean {
+    if (NAMES_A_TYPE.test(name) || value === message['type']) return true;
+    return !this.ofClass && typeof value === 'string' && WORD.test(value);
   }
 
   private placeAt(path: string): Place {
-    if (!this.places.has(path))
-      this.places.set(path, {
-        types: new Set(),
-        layouts: new Map(),
-        isData: false,
-        count: 0,
-        codes: new Set(),
-      });
-    return this.places.get(path) as Place;
+    const place = this.places.get(path) ?? { types: new Set(), layouts: new Map(), isData: false };
+    this.places.set(path, place);
+    return place;
   }
 }
 
 const isWord = (value: unknown): boolean => typeof value === 'string' || typeof value === 'number';
 const kindIn = ({ name, value }: Item): string => `${name}=${String(value)}`;
-
-function namesKind({ name, value }: Item, message: Part): boolean {
-  return NAMES_A_TYPE.test(name) || value === message['type'];
-}
-
-/** To take a kind for data would accuse a class that throws on an unknown kind. */
-function mayNameKind({ name, value }: Item, type: unknown, ofClass: boolean): boolean {
-  if (!isWord(value) || isPlace(name, value) || (ofClass && NAMES_A_VALUE.test(name))) return false;
-  if (type === UNTYPED || name === '$body' || NAMES_A_TYPE.test(name)) return true;
-  const mayBeWrapped = ofClass && !NAMES_A_STEP.test(String(type));
-  if (mayBeWrapped && CODE.test(String(value)) && !NAMES_A_NODE.test(name)) return true;
-  return typeof value === 'string' && (value === type || WORD.test(value));
-}
 
 function itemsIn(message: Part): Item[] {
   const items: Item[] = [];

@@ -9,17 +9,18 @@ import {
 import { eventLabel, eventStem, findPending, noteHit } from '../../engine/index.ts';
 import { BORROWED_LIE, MALFORMED_LIE } from '../../engine/index.ts';
 import type { AnyMessage, Payload, PendingEvent, World } from '../../engine/index.ts';
+import type { WithClassDetails } from '../../engine/index.ts';
 import type { LieFault } from '../fault.ts';
 import { findMessage } from '../effects/one-message.ts';
 import type { Performed } from '../performed.ts';
 import { adversaryOf } from './adversary.ts';
 import { logForgery } from './forged.ts';
-import { Forms } from './forms.ts';
-import type { Part } from './parts.ts';
 import { delay, type ByzantineAdversary } from './state.ts';
 import { resigned, withoutGuessedTags } from './signatures.ts';
 import { signedWithKeys, slotsIn, type Link } from './signing.ts';
 import { isAlterable, isSignature, typeOf, valueAt, withValue } from './structure.ts';
+
+const REJECTED = '`isWellFormed` rejects it';
 
 /**
  * Marks the sender as Byzantine. Does nothing if the message is not in flight or would not change.
@@ -62,6 +63,7 @@ function tell(world: World, fault: LieFault): Performed {
   // Such a lie always gets new signatures.
   const content = world.protocol.isClass ? altered : draft;
   if (isEqual(content, event.payload)) return skipped(fault, 'it says nothing else');
+  if (isRejected(world, draft)) return skipped(fault, REJECTED);
   adversary.mark(from);
   if (also !== true) world.schedule.remove(event);
   const said = opened(world, from, draft, fault, event.payload);
@@ -81,9 +83,14 @@ function makeUp(world: World, from: number, to: number, fault: LieFault): Perfor
   adversary.mark(from);
   const draft = saidInstead(world, adversary, { payload: fault.instead as Payload, from }, fault);
   const lie = protocol.isClass ? signed(world, from, to, draft) : draft;
+  if (isRejected(world, lie)) return skipped(fault, REJECTED);
   const said = opened(world, from, lie, fault, null);
   const event = schedule.add(EventKind.message, now, to, from, said, '', '', eventIndex);
   return { done: { ...fault, as, told: wordsOf(world, event, said) }, undo: null };
+}
+
+function isRejected({ protocol }: World, lie: Payload): boolean {
+  return (protocol as WithClassDetails).parser?.accepts(lie as object) === false;
 }
 
 /** The altered payload, or null if the field is missing or has the wrong type. */
@@ -135,16 +142,13 @@ function opened(
   const adversary = adversaryOf(world);
   const { openSignatures, ledger } = adversary;
   const name = `the ${typeOf(draft)} of ${world.nodeIds[from]}`;
-  if (lacks !== undefined) {
+  if (lacks !== undefined && (world.protocol as WithClassDetails).parser === undefined) {
     adversary.doubtfulLie = { code: MALFORMED_LIE, text: `${name} without ${lacks}` };
   } else if (borrowed === 'warns') {
     adversary.doubtfulLie ??= { code: BORROWED_LIE, text: `${name} from another run` };
   }
   if (openSignatures === null) return draft;
-  const truths = adversary.memory.ofType(typeOf(draft)).map(({ payload }) => payload as Part);
-  if (new Forms(truths, true).doubts(draft as Part)) {
-    adversary.unclearLie ??= `${name} with a value that may be an unknown kind`;
-  }
+  adversary.latestLie = `a false ${typeOf(draft)} of ${world.nodeIds[from]}`;
   const lie = { ...openSignatures.opened(world, draft, adversary.keysOf(world, from)) } as Payload;
   const signatures = slotsIn(lie as object).map(({ signature }) => signature);
   ledger.told(lie, {

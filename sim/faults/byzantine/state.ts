@@ -2,9 +2,10 @@
  * The adversary's state: the Byzantine nodes, their collusion and their active behaviours. When
  * such a node sends a message, a behaviour may schedule a separate, named fault that alters it.
  */
-import { hashPlain, MALFORMED_LIE, mix, mixString, type AnyMessage } from '../../engine/index.ts';
-import type { Adversary, FaultAction, PendingEvent } from '../../engine/index.ts';
+import { EventKind, EXCEPTION_AFTER_LIE, hashPlain, mix, mixString } from '../../engine/index.ts';
+import type { Adversary, AnyMessage, FaultAction, PendingEvent } from '../../engine/index.ts';
 import type { AttackLack, Plain, Signature, Warning, World } from '../../engine/index.ts';
+import type { WithClassDetails } from '../../engine/index.ts';
 import type { ByzantineFault } from '../fault.ts';
 import { shuffled } from '../nodes.ts';
 import { Labels } from './labels.ts';
@@ -70,12 +71,14 @@ export class ByzantineAdversary implements Adversary {
   openSignatures: OpenSignatures | null = null;
   ledger = new Ledger();
   doubtfulLie: Exclude<Adversary['doubtfulLie'], undefined> = null;
-  /** A lie that a parser may reject. It excuses an exception, but no other violation. */
-  unclearLie: string | null = null;
+  /** Names the last false message to a class. */
+  latestLie: string | null = null;
   /** The nodes and clients that have signed anything. */
   signers: readonly string[] = [];
   /** What the attack on a class has had to do without. */
   lacks: readonly AttackLack[] = [];
+  /** The last true message that the class's parser has accepted. */
+  private parsed: unknown = null;
   private labels: Labels | null = null;
   private groups: readonly (readonly number[])[] = [];
   private readonly propose: Proposer;
@@ -130,6 +133,7 @@ export class ByzantineAdversary implements Adversary {
     this.memory.saw(event.from, event.payload);
     this.openSignatures?.saw(event.payload);
     if (world.protocol.isClass) this.labelsIn(world).saw(event.from, event.payload as Part);
+    this.checkParser(world, event);
     // In untimed order, only the search or a schedule injects lies.
     if (this.active.length === 0 || world.draws.strategy.order !== 'timed') return;
     if (!isAlterable(event)) return;
@@ -153,9 +157,13 @@ export class ByzantineAdversary implements Adversary {
     this.ledger.arrived(world, event);
   }
 
-  threw(): void {
-    if (this.unclearLie === null) return;
-    this.doubtfulLie ??= { code: MALFORMED_LIE, text: this.unclearLie };
+  threw(world: World, actor: number): boolean {
+    const { latestLie } = this;
+    const hasParser = (world.protocol as WithClassDetails).parser !== undefined;
+    if (latestLie !== null && !hasParser && !this.isByzantine(actor)) {
+      this.doubtfulLie ??= { code: EXCEPTION_AFTER_LIE, text: latestLie };
+    }
+    return latestLie !== null || this.doubtfulLie !== null;
   }
 
   get warning(): Warning | null {
@@ -181,6 +189,13 @@ export class ByzantineAdversary implements Adversary {
       ledger: this.ledger.fork(),
       labels: this.labels?.fork() ?? null,
     });
+  }
+
+  /** A parser that is too strict would hold back lies in silence. A lie may cause any message. */
+  private checkParser({ protocol }: World, { kind, payload }: PendingEvent): void {
+    if (this.latestLie !== null || kind !== EventKind.message || payload === this.parsed) return;
+    (protocol as WithClassDetails).parser?.requireAccepted(payload as object);
+    this.parsed = payload;
   }
 }
 

@@ -115,7 +115,8 @@ export const byzantineKinds = {
             .optional()
             .describe(
               'With `instead`: the path of a field that it lacks, although true messages always ' +
-                'have it. A later violation is then only the warning `malformed-lie`.',
+                'have it. Unless the class exports `isWellFormed`, a later violation is then ' +
+                'only the warning `malformed-lie`.',
             ),
           spoils: z
             .string()

@@ -125,11 +125,20 @@ export const faultRows = {
   },
   'malformed-lie': {
     message: [
-      'a correct node failed in {runs} of the runs, after a lie with a missing field or an',
-      'unknown kind; that is a bug unless a parser rejects such a message',
-      'before your class gets it',
+      'a correct node failed in {runs} of the runs, after a lie with a missing field; that is a',
+      'bug unless a parser rejects such a message before your class gets it;',
+      'to say which messages it accepts, let your module export `isWellFormed`',
     ],
     grade: 'note',
+    isAboutStep: true,
+  },
+  'exception-after-lie': {
+    message: [
+      'a correct node threw in {runs} of the runs, after a lie; that is a bug unless a parser',
+      'rejects the lie before your class gets it; let your module export `isWellFormed(message)`,',
+      'which returns true for what that parser accepts, or for every message if there is none',
+    ],
+    grade: 'untested',
     isAboutStep: true,
   },
   'borrowed-lie': {

@@ -11,7 +11,6 @@ import type { Certificate, Part } from '../../faults/index.ts';
 import type { SearchContext } from '../search-strategy.ts';
 import type { Driver } from './driver.ts';
 import type { KindOfCut } from './odds.ts';
-import { mayHoldOwnSignatures } from './own-signatures.ts';
 import { decideAtOnce, latestView, profileOf, trialDriver, trialStage } from './profile.ts';
 import { VALUES_PER_RUN, type Profile } from './profile.ts';
 import { EMPTY_SCRIPT, LAGGARD_SCRIPT, lost, playScript, type Script } from './script.ts';
@@ -103,27 +102,18 @@ class Collector {
     const { context, profile } = this;
     const { isChain, viewsPerDecision: depth } = profile;
     const details = context.copy(0, timed).protocol as WithClassDetails;
-    let usual: unknown[] = [];
-    const playAll = (): void => {
-      if (isChain) this.playRoughViews();
-      else this.playUndecided();
-      usual = this.typesWithEvidence();
-      if (isChain) this.playPlan({ hasLaggard: true, calmBefore: depth + 2, calmAfter: depth + 1 });
-      else for (const script of DECIDED) this.playScript(script);
-    };
-    const digests = details.digestsDuring?.(playAll) ?? [];
-    if (details.digestsDuring === undefined) playAll();
+    if (isChain) this.playRoughViews();
+    else this.playUndecided();
+    const usual = this.typesWithEvidence();
+    if (isChain) this.playPlan({ hasLaggard: true, calmBefore: depth + 2, calmAfter: depth + 1 });
+    else for (const script of DECIDED) this.playScript(script);
     this.hasOwnKeys ||= details.signsOnlyWithHost === false;
     const proofs = this.typesWithEvidence();
     const all = [...this.messages.values()];
     const signed = this.hasOwnKeys ? [] : all.filter(({ message }) => holdsSignature(message));
+    // Only the user knows whether a message holds a signature that the host has not made.
     const isPossible =
-      details.signsOnlyWithHost === true ||
-      context.scope.trustsBorrowedLies === true ||
-      !mayHoldOwnSignatures(
-        signed.map(({ message }) => message),
-        digests,
-      );
+      details.signsOnlyWithHost === true || context.scope.trustsBorrowedLies === true;
     return {
       ...profile,
       changesView: profile.changesView || this.hasChangedView,

@@ -3,6 +3,8 @@ import type { Host, HostedNode } from 'schism';
 import type { Signature } from 'schism/engine';
 import { hashOf, Ibft, type Signable } from './ibft.ts';
 
+export const signsOnlyWithHost = true;
+
 export default function createNode(host: Host): HostedNode {
   const { id, nodes, send, disk } = host;
   const storage = { load: disk.read, save: disk.writeSync };

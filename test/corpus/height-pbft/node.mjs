@@ -5,6 +5,10 @@ import { Pbft } from './pbft.mjs';
 const VALIDATION_MS = 5;
 
 export const defaultOptions = { bugs: [] };
+export const signsOnlyWithHost = true;
+
+/** No parser is in front of the class, so it must cope with any message. */
+export const isWellFormed = () => true;
 
 /** The block that a replica holds counts, whatever hash its header claims. */
 const valueOf = ({ header, block }) => (block === undefined ? header.hash : hashOf(block));

@@ -1,6 +1,8 @@
 /** The PBFT, connected as docs/your-paxos-or-pbft.md teaches. The class numbers its nodes. */
 import { Pbft } from './pbft.mjs';
 
+export const signsOnlyWithHost = true;
+
 export default function createNode(host) {
   const { nodes, sign, disk } = host;
   const storage = { load: disk.read, save: disk.writeSync };

@@ -16,6 +16,8 @@ export const defaultOptions = {
 const QUORUM = 3;
 const digestOf = (body) => createHash('sha256').update(body).digest('hex').slice(0, 16);
 
+export const signsOnlyWithHost = true;
+
 export default function createNode({ id, nodes, peers, send, sign, verify, options }) {
   const { flaw, sendsDigest } = options;
   const chain = [];

@@ -1,5 +1,7 @@
 /** The sequencer n1 signs the order of the commands. A message names its author by number. */
 
+export const signsOnlyWithHost = true;
+
 export default function createNode(host) {
   const numberOf = (node) => host.nodes.indexOf(node);
   const decisions = {};

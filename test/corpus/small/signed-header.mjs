@@ -3,6 +3,8 @@
  * others. A signature covers the header that lies beside it.
  */
 
+export const signsOnlyWithHost = true;
+
 export default function createNode({ id, nodes, send, sign, verify }) {
   const decisions = {};
   const voted = new Set();

@@ -8,6 +8,7 @@ export const defaultOptions = { wire: 'enum' };
 const STAGES = ['prepare', 'commit'];
 const KINDS = ['propose', ...STAGES];
 const FIRST_ID = 0x8001;
+const MOST_UINT32 = 0xffff_ffff;
 
 const WIRES = {
   // Both kinds of votes have one type, and an enum tells them apart.
@@ -43,6 +44,18 @@ const WIRES = {
     },
   },
 };
+
+/** The parsers of all three formats, which differ in their types. */
+export function isWellFormed({ type, stage, msgId, payload, ...fields }) {
+  const { sequence, request } = type === 'packet' ? payload : fields;
+  if (typeof request !== 'string') return false;
+  if (type === 'relay') return true;
+  if (!Number.isInteger(sequence) || sequence < 0 || sequence > MOST_UINT32) return false;
+  if (type === 'vote') return stage - 1 in STAGES;
+  return type === 'packet' ? msgId - FIRST_ID in KINDS : KINDS.includes(type);
+}
+
+export const signsOnlyWithHost = true;
 
 export default function createNode({ id, nodes, peers, send, sign, verify, disk, options }) {
   const wire = WIRES[options.wire];

@@ -17,7 +17,9 @@ function fileOfPage(name: string): string {
 
 test('the recipe is that of the benchmark, and passes a right PBFT', async () => {
   const node = fileOfPage('pbft/node.ts');
-  expect(readFileSync(`${BENCH}/glue/pbft.ts`, 'utf8').replace('../pbft/', './')).toContain(node);
+  expect(readFileSync(`${BENCH}/glue/pbft.ts`, 'utf8').replaceAll('../pbft/', './')).toContain(
+    node,
+  );
   const project = new Journey();
   await project.installSchism();
   await project.run('npm install --save-dev vitest fast-check');

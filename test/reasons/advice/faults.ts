@@ -83,6 +83,7 @@ export const ofFaults: Advice = {
   'lies-unsigned': 'names no setting',
   'lies-unverified': 'names no setting',
   'malformed-lie': 'names no setting',
+  'exception-after-lie': 'names its cause',
   'borrowed-lie': 'names its cause',
   'spoiled-evidence-accepted': 'names no setting',
   'no-byzantine-fault': [

@@ -123,6 +123,10 @@ export const ofModules: Examples = {
     { ...OWN, ...withLie({}, { lacks: 'note' }) },
     own(claiming('signature', `note ?? (() => { throw new Error('no note'); })()`)),
   ),
+  'exception-after-lie': run(
+    { ...OWN, ...withLie({ note: null }, {}) },
+    own(claiming('signature', 'true')),
+  ),
   'borrowed-lie': run(
     { ...OWN, ...withLie({}, { borrowed: 'warns' }) },
     own(claiming('signature', `note ?? (() => { throw new Error('no note'); })()`)),

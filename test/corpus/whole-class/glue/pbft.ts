@@ -3,6 +3,9 @@ import type { Host, HostedNode } from 'schism';
 import type { Signature } from 'schism/engine';
 import { Pbft } from '../pbft/pbft.ts';
 
+export { isMessage as isWellFormed } from '../pbft/parse.ts';
+export const signsOnlyWithHost = true;
+
 export default function createNode(host: Host): HostedNode {
   const { id, nodes, send, sign, disk } = host;
   const storage = { load: disk.read, save: disk.writeSync };
