@@ -15,8 +15,8 @@ export interface Choice {
   /** Equal for equal values. */
   readonly key: string;
   readonly text: string;
-  /** A vote of a later phase, such as a precommit. No lock binds it. */
-  readonly isOfLaterPhase: boolean;
+  /** Its further fields, such as `type`, which tell a prevote from a precommit. */
+  readonly phase: string;
 }
 
 export function isSameChoice(one: Choice | null, other: Choice | null): boolean {
@@ -79,7 +79,7 @@ export class LockFields {
 
   private choice(place: string, given: unknown, form: string): Choice {
     if (!isObject(given)) throw this.refusal(place, given, form);
-    const { view, value } = given;
+    const { height: _, view, value, ...further } = given;
     const isChain = this.parents !== undefined;
     const height = isChain ? null : given['height'];
     const hasHeight = isChain || Number.isFinite(height);
@@ -87,9 +87,9 @@ export class LockFields {
       throw this.refusal(place, given, form);
     }
     const key = this.keyOf(`${place}.value`, value);
-    const isOfLaterPhase = /commit/i.test(exactText(given['type'] ?? given['kind'] ?? null));
+    const phase = exactText(further);
     const text = exactText(value);
-    return { height: height as number | null, view: view as number, key, text, isOfLaterPhase };
+    return { height: height as number | null, view: view as number, key, text, phase };
   }
 
   private keyOf(place: string, value: unknown): string {

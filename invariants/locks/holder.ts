@@ -53,7 +53,7 @@ export class Holder {
     const votes = fields.votesAfter(this.votes, this.lastVote);
     this.votes += votes.length;
     this.lastVote = votes.at(-1) ?? this.lastVote;
-    return votes.filter((vote) => !vote.isOfLaterPhase);
+    return votes;
   }
 
   endEvent(fields: LockFields, { event, hasVoted, hasSent, hasWritten, isBusy }: Activity): void {

@@ -63,9 +63,9 @@ export class LockMonitor implements Monitor {
   hash(place = (node: number): number => node): number {
     let sum = 0;
     this.holders.forEach((holder, node) => (sum = (sum + finish(holder.hash(place(node)))) | 0));
-    for (const { height, view, key, voters } of this.backings) {
+    for (const { height, view, key, phase, voters } of this.backings) {
       for (const node of voters)
-        sum = (sum + finish(hashPlain(place(node), [height, view, key]))) | 0;
+        sum = (sum + finish(hashPlain(place(node), [height, view, key, phase]))) | 0;
     }
     return sum;
   }
@@ -122,7 +122,7 @@ export class LockMonitor implements Monitor {
     const isBound = lock !== null && isBoundBy(lock, vote);
     const finding = isBound ? this.judge(world, node, vote, lock, fields) : null;
     const others = this.backings.filter((one) => one !== known);
-    this.backings = [...others, { ...vote, voters: [...voters, node.index] }];
+    this.backings = [...others, { ...(known ?? vote), voters: [...voters, node.index] }];
     return finding;
   }
 

@@ -2,7 +2,7 @@
 import { isSameChoice, NIL, type Choice, type LockFields } from './fields.ts';
 import type { Lock } from './holder.ts';
 
-/** The replicas that have cast one vote. */
+/** The replicas that have voted for one value in one view. `phase` is that of the first vote. */
 export interface Backing extends Choice {
   readonly voters: readonly number[];
 }
@@ -39,7 +39,10 @@ export function rulingOn(vote: Choice, lock: Lock, evidence: Evidence): Ruling {
   );
   const isProof = ({ view, key }: Choice): boolean =>
     view >= lock.view && view < vote.view && branch.includes(key);
-  if (quorums.some(isProof)) return 'allowed';
+  // No lock binds a vote of a later phase, such as a precommit, which follows a quorum in its view.
+  const isEarlierPhase = (one: Choice): boolean =>
+    isSameChoice(one, vote) && one.phase !== vote.phase;
+  if (quorums.some((one) => isProof(one) || isEarlierPhase(one))) return 'allowed';
   if (lock.height === null) {
     return branch.some((key) => lock.branch.includes(key)) ? 'forbidden' : 'unsure';
   }

@@ -8,6 +8,9 @@ import { forgetting, isKept, mayDrop, type Commitment } from './losses.ts';
 import { isQuorum } from './quorums.ts';
 import { voteFact, type Step } from './step.ts';
 
+/** The roles of the guide that do not lead. Any other word may be that for a leader. */
+const FOLLOWERS = new Set(['follower', 'backup']);
+
 export class Acceptor {
   /** The incarnation whose state the record has. */
   incarnation = -1;
@@ -119,7 +122,7 @@ export class Acceptor {
     const { ballot, key } = vote;
     const { votes } = record.at(position);
     if (votes.some((one) => one.node === node && isSameVote(one, vote))) return null;
-    const { leads } = world.protocol.observe(world.nodes[node]?.state as object);
+    const { leads, role } = world.protocol.observe(world.nodes[node]?.state as object);
     const isUnsure =
       step.isStart || isClosed(before, position) || record.mayBeChosen(world, position, key);
     const isOfBatch = !step.isMessage && !leads;
@@ -128,7 +131,11 @@ export class Acceptor {
     const promise = this.settled === null ? NO_BALLOT : promiseAt(this.settled, position);
     if (!isUnsure && isBelow(ballot, promise)) {
       // A new leader may copy the votes of its peers. Such a copy is part of no quorum.
-      return step.hasSent && !leads ? brokenPromise(step, position, cast, promise) : null;
+      const hasBegun = this.promises.some(
+        (one) => one.isFirst && isSameBallot(one.ballot, promise),
+      );
+      const mayLead = leads || (hasBegun && !FOLLOWERS.has(role));
+      return step.hasSent && !mayLead ? brokenPromise(step, position, cast, promise) : null;
     }
     record.update(position, { votes: [...votes, cast] });
     if (isUnsure) return null;

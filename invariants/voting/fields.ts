@@ -47,6 +47,12 @@ export function promiseAt({ promised, accepted }: Shown, position: string): Ball
   return higher(promise, accepted.get(position)?.ballot);
 }
 
+/** Otherwise `quorums` only assumes a majority of all nodes. */
+export function statesQuorums({ observed }: Shown): boolean {
+  const fields = ['quorum', 'prepareQuorum', 'acceptQuorum', 'electorates'];
+  return fields.some((field) => (observed[field] ?? null) !== null);
+}
+
 function isCompacted({ compacted }: Shown, position: string): boolean {
   return compacted !== undefined && position !== ALL && Number(position) <= compacted;
 }

@@ -52,9 +52,8 @@ export function votingOf(
       return readings.likeliest.judged;
     },
     tallied() {
-      const doubts = [hints ?? [], readings.doubt ?? []].flat();
-      const facts = doubts.map((hint) => runFact('rule-hint', { rule: voting.id, hint }));
-      return [...facts, ...factsOf(readings.likeliest), ...nullVotesIn(readings)];
+      const facts = (hints ?? []).map((hint) => runFact('rule-hint', { rule: voting.id, hint }));
+      return [...facts, ...factsOf(readings), ...nullVotesIn(readings)];
     },
     fork: () => failing(readings.fork(), hints),
     hash: (place) => readings.hash(place),
@@ -66,7 +65,11 @@ function nullVotesIn({ likeliest }: Readings): RunFact[] {
   return likeliest.hasVoteForNull ? ['vote-for-null'] : [];
 }
 
-function factsOf(monitor: VotingMonitor): RunFact[] {
+function factsOf({ likeliest: monitor, unconfirmed }: Readings): RunFact[] {
+  if (unconfirmed !== null) {
+    const { finding, condition } = unconfirmed;
+    return [runFact('voting-unconfirmed', { rule: finding.key ?? '', condition })];
+  }
   if (monitor.isExcused) {
     return [
       runFact('check-outcome', { invariant: voting.id, outcome: 'dropped', cause: 'excused' }),

@@ -4,11 +4,12 @@ import type { Finding, NodeView, World, WorldView } from '../../sim/engine/index
 import { hasLostSyncedData } from '../nodes.ts';
 import { Acceptor } from './acceptor.ts';
 import type { Choice } from './ballot.ts';
-import { ALL, FieldReader, type Observed, type Shown } from './fields.ts';
+import { ALL, FieldReader, promiseAt, statesQuorums } from './fields.ts';
+import type { Observed, Shown } from './fields.ts';
 import { VotingRecord } from './record.ts';
 import { forgetting, withdrawVotes, type Commitment } from './losses.ts';
 import { hasTooManyByzantine, including } from './quorums.ts';
-import { decisionWithoutQuorum, unsafeVote } from './safety.ts';
+import { decisionWithoutQuorum, TWO_VALUES, unsafeVote } from './safety.ts';
 import type { Step } from './step.ts';
 
 /** How the monitor reads one kind of node. */
@@ -40,6 +41,8 @@ export class VotingMonitor {
   problems: readonly string[] = [];
   /** A fault that the protocol need not tolerate has broken a rule. */
   isExcused = false;
+  /** A step that is wrong only if a quorum is a majority of all nodes, which no node has said. */
+  ifMajority: Finding | null = null;
   private readonly source: VoteSource;
   private record = new VotingRecord();
   private acceptors: Acceptor[] = [];
@@ -58,7 +61,7 @@ export class VotingMonitor {
   afterEvent(world: WorldView, node: number, twins: VotingMonitor[]): Finding | null {
     const view = world.nodes[node] as NodeView;
     this.followDisk(view);
-    if (view.state === null || this.isExcused) return null;
+    if (view.state === null || this.isExcused || this.ifMajority !== null) return null;
     const observed = this.source.observe(view.state, world);
     if (observed === null) return null;
     const acceptor = (this.acceptors[node] ??= new Acceptor());
@@ -83,7 +86,7 @@ export class VotingMonitor {
     this.isExcused =
       hasTooManyByzantine(world, now.quorums) || hasLostSyncedData((world as World).struck);
     this.judged = !this.isExcused;
-    if (this.isExcused) return null;
+    if (this.isExcused || this.ifMajority !== null) return null;
     const hasPairs = !isStart && [...now.promised.values()].some((one) => one.node !== null);
     return hasPairs ? { ...finding, facts: [...finding.facts, ORDER_OF_PAIRS] } : finding;
   }
@@ -97,7 +100,8 @@ export class VotingMonitor {
   }
 
   hash(place = (node: number): number => node): number {
-    let sum = this.record.hash(place) + hashPlain(0, [this.isExcused, { ...this.reading }]);
+    const hasStopped = this.isExcused || this.ifMajority !== null;
+    let sum = this.record.hash(place) + hashPlain(0, [hasStopped, { ...this.reading }]);
     this.acceptors.forEach((acceptor, node) => {
       const waiting = [this.loading.includes(node), [...(this.unsynced[node] ?? [])]];
       sum = (sum + acceptor.hash(place(node)) + finish(hashPlain(place(node), waiting))) | 0;
@@ -173,7 +177,10 @@ export class VotingMonitor {
     for (const position of step.touched) {
       if (this.initial.has(position)) continue;
       const found = unsafeVote(step, position) ?? decisionWithoutQuorum(step, position);
-      if (found !== null) return blamingLoss(step, position, found, lost);
+      if (found !== null) {
+        if (found.key !== TWO_VALUES && !statesQuorums(step.now)) this.ifMajority = found;
+        return blamingLoss(step, position, found, lost);
+      }
       this.judged ||=
         record.at(position).decision !== null && record.quorumsAt(position).length > 0;
     }
@@ -217,7 +224,8 @@ function noteDecisions({ world, record, node, before, now, isStart, touched }: S
   if (!isStart && now.decisions === before.decisions) return fresh;
   for (const [position, { key, value }] of now.decisions) {
     if (record.at(position).decision !== null) continue;
-    const decision = { node, event: world.eventIndex, key, text: exactText(value) };
+    const promise = promiseAt(before, position);
+    const decision = { node, event: world.eventIndex, key, text: exactText(value), promise };
     record.update(position, { decision, unseenVoters: record.unseenVotersAt(position) });
     touched.add(position);
     fresh.push(position);

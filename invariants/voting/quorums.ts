@@ -18,12 +18,14 @@ export function isQuorum(
   return voters.length >= quorums[phase];
 }
 
-/** Whether the quorums of the two phases may have only Byzantine nodes in common. */
+/** Whether the quorums of the two phases may have no correct node in common. */
+export function mayBeDisjoint(world: WorldView, { prepare, accept, members }: Quorums): boolean {
+  return prepare + accept - members.length <= world.nodes.length - world.correctNodes.length;
+}
+
 export function hasTooManyByzantine(world: WorldView, all: readonly Quorums[]): boolean {
-  const byzantine = world.nodes.length - world.correctNodes.length;
-  return (
-    byzantine > 0 && all.some((one) => one.prepare + one.accept - one.members.length <= byzantine)
-  );
+  const hasByzantine = world.correctNodes.length < world.nodes.length;
+  return hasByzantine && all.some((one) => mayBeDisjoint(world, one));
 }
 
 /** Returns `known` itself if it has all of `shown`. */

@@ -2,9 +2,9 @@
 import { finish, type Finding, type WorldView } from '../../sim/engine/index.ts';
 import type { VotingMonitor } from './monitor.ts';
 
-const TWO_WAYS =
-  'its ballots do not show which number is the round, and only a step that is wrong either way ' +
-  'fails; observe { round, node } or [round, node]';
+const ORDER_UNSTATED =
+  'if the names in a ballot tell which number is the round; observe each ballot as { round, node }';
+const QUORUM_UNSTATED = 'if a quorum is a majority of all nodes; let `observe` return `quorum`';
 
 export class Readings {
   /** The readings under which no step was wrong, the likeliest first. Never empty. */
@@ -20,9 +20,13 @@ export class Readings {
     return this.monitors[0] as VotingMonitor;
   }
 
-  /** Set if the run is right only with the numbers of its ballots in the less likely order. */
-  get doubt(): string | null {
-    return this.likeliest.reading.isSwapped === true ? TWO_WAYS : null;
+  /** A step that is wrong under an assumption, with that assumption and what would settle it. */
+  get unconfirmed(): { readonly finding: Finding; readonly condition: string } | null {
+    const { ifMajority, reading, isExcused } = this.likeliest;
+    if (isExcused) return null;
+    if (ifMajority !== null) return { finding: ifMajority, condition: QUORUM_UNSTATED };
+    if (reading.isSwapped !== true || this.outlasted === null) return null;
+    return { finding: this.outlasted, condition: ORDER_UNSTATED };
   }
 
   afterEvent(world: WorldView, node: number): Finding | null {

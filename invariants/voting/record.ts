@@ -2,13 +2,18 @@
 import { finish, hashPlain, type WorldView } from '../../sim/engine/index.ts';
 import { isBelow, isSameBallot, NO_BALLOT, type Ballot } from './ballot.ts';
 import { isClosed, promiseAt, type Shown } from './fields.ts';
-import { isQuorum, type Quorums } from './quorums.ts';
+import { isQuorum, mayBeDisjoint, type Quorums } from './quorums.ts';
 
 interface Decision {
   readonly node: number;
   readonly event: number;
   readonly key: string;
   readonly text: string;
+}
+
+interface FirstDecision extends Decision {
+  /** What its node had promised until then. */
+  readonly promise: Ballot;
 }
 
 export interface Cast extends Decision {
@@ -23,7 +28,7 @@ export interface Cast extends Decision {
 export interface Slot {
   readonly votes: readonly Cast[];
   /** The first decision. */
-  readonly decision: Decision | null;
+  readonly decision: FirstDecision | null;
   /** The result of `unseenVotersAt` at that decision. */
   readonly unseenVoters: readonly number[];
   /** The electorates that nodes have shown while this was their first undecided position. */
@@ -77,19 +82,31 @@ export class VotingRecord {
   /** Whether these nodes are a quorum of phase 2, whichever quorums apply. */
   isSurelyQuorum(world: WorldView, position: string, has: (node: number) => boolean): boolean {
     const all = this.quorumsAt(position);
-    return all.length > 0 && all.every((quorums) => isQuorum(world, quorums, 'accept', has));
+    const isEnough = (quorums: Quorums): boolean => {
+      // Quorums that are too small for all nodes are right if some nodes only learn or propose.
+      const mayHaveLearners = !this.hasElectorates && mayBeDisjoint(world, quorums);
+      const isVoter = (node: number): boolean =>
+        !mayHaveLearners || world.isByzantine(node) || this.hasVoted(node);
+      return isQuorum(world, quorums, 'accept', (node) => has(node) && isVoter(node));
+    };
+    return all.length > 0 && all.every(isEnough);
   }
 
   /** Whether a quorum may have voted in one ballot for this value, or without `key` for any. */
   mayHaveQuorum(world: WorldView, position: string, key?: string): boolean {
-    const { votes, unseenVoters } = this.at(position);
+    const { votes, unseenVoters, decision } = this.at(position);
     const known = this.quorumsAt(position);
     const isEnough = (has: (node: number) => boolean): boolean =>
       (known.length > 0 ? known : this.quorums).some((one) => isQuorum(world, one, 'accept', has));
     const isUnseen = (node: number): boolean =>
       unseenVoters.includes(node) || world.isByzantine(node);
+    // A decision binds its node at least as much as a vote that it was still free to cast.
+    const isDecider = (node: number, { ballot }: Cast): boolean =>
+      node === decision?.node && !isBelow(ballot, decision.promise);
+    const hasCast = (node: number, vote: Cast): boolean =>
+      isDecider(node, vote) || votes.some((one) => supports(one, node, vote));
     const isChosen = (vote: Cast): boolean =>
-      isEnough((node) => isUnseen(node) || votes.some((one) => supports(one, node, vote)));
+      isEnough((node) => isUnseen(node) || hasCast(node, vote));
     const candidates = votes.filter((vote) => key === undefined || vote.key === key);
     return candidates.length === 0 ? isEnough(isUnseen) : candidates.some(isChosen);
   }
@@ -123,7 +140,8 @@ export class VotingRecord {
     let sum = hashPlain(0, { ...this.lowest });
     for (const [position, { votes, decision, unseenVoters, quorums }] of this.slots) {
       const voters = unseenVoters.map((node) => place(node));
-      const slot = hashPlain(0, [position, decision?.key ?? null, voters, quorums.length]);
+      const decided = decision && [decision.key, place(decision.node), { ...decision.promise }];
+      const slot = hashPlain(0, [position, decided, voters, quorums.length]);
       sum = (sum + finish(slot)) | 0;
       for (const { node, ballot, key, isUnsure, isOfBatch } of votes) {
         const vote = [place(node), { ...ballot }, key, isUnsure, isOfBatch];
@@ -131,6 +149,11 @@ export class VotingRecord {
       }
     }
     return sum;
+  }
+
+  private hasVoted(node: number): boolean {
+    const isOwn = (vote: Cast): boolean => vote.node === node && !vote.isUnsure;
+    return [...this.slots.values()].some(({ votes }) => votes.some(isOwn));
   }
 }
 

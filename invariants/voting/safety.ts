@@ -9,6 +9,9 @@ const RAISED_BY_LEADER: Fact = {
   text: 'if a leader rightly raises a part of its ballot without phase 1, do not observe that part',
 };
 
+/** The only finding of this file that does not depend on the size of a quorum. */
+export const TWO_VALUES = 'two values in a ballot';
+
 export function unsafeVote(step: Step, position: string): Finding | null {
   const { world, record } = step;
   const votes = record.at(position).votes.filter((one) => !world.isByzantine(one.node));
@@ -33,7 +36,7 @@ function conflict(step: Step, position: string, vote: Cast, all: readonly Cast[]
     const facts = [other, vote].map((one) => voteFact(step, position, one));
     if (isTie) {
       const message = `${ballotText(vote.ballot)} has votes for two values at ${place}`;
-      return { key: 'two values in a ballot', message, facts: facts.toReversed() };
+      return { key: TWO_VALUES, message, facts: facts.toReversed() };
     }
     const message =
       `${world.nodeIds[vote.node]} accepts a value at ${place} in ${ballotText(vote.ballot)}, ` +

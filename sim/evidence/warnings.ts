@@ -76,6 +76,9 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
       .filter((one, i, all) => all.findIndex(({ invariant }) => invariant === one.invariant) === i)
       .map(({ invariant, problem }) => reason('fields-unfit', { invariant, problem })),
     ...excusedVotes(scenario, tally),
+    ...recordsIn(tally, 'voting-unconfirmed')
+      .slice(0, 1)
+      .map(({ rule, condition }) => reason('voting-unconfirmed', { rule, condition })),
     ...lockWarnings(tally),
     ...outageExitWarnings(tally),
     ...recordsIn(tally, 'no-traps').map(({ file, why }) => reason('no-traps', { file, why })),

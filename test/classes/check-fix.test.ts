@@ -132,7 +132,7 @@ function voting(onPromise: string, stored = 'accepted'): string {
         if (type === 'Accept') send('Accepted');
         if (type === 'Accepted' && decides) decisions[0] = 'x';
       },
-      observe: () => ({ decisions, accepted, promised }),
+      observe: () => ({ decisions, accepted, promised, quorum: 2 }),
     };
   };`;
 }

@@ -58,7 +58,7 @@ function nodesThat(
   fields = 'decisions: { first: 1 }, promised: 0, accepted: []',
 ): string {
   return `export default (host) => {
-    const shown = host.disk.read() ?? { decisions: [], ...{ ${fields} } };
+    const shown = host.disk.read() ?? { decisions: [], quorum: 2, ...{ ${fields} } };
     if (performance.now() < 100) setTimeout(() => { ${step} }, 100);
     return { receive() {}, observe: () => shown };
   };`;
@@ -106,6 +106,61 @@ slow('a new value needs the promises of a quorum', async () => {
   expect(unfolded(text)).toContain('a quorum is free to accept a lower ballot');
   expect(unfolded(text)).toContain('position 1 (index 0)');
   expect(unfolded(text)).toContain('raises a part of its ballot without phase 1');
+});
+
+const FOUR = { ...NAMED, cluster_config: { nodes: 4 } };
+
+slow.each([
+  ['only learns', "host.id !== 'n4'", 0],
+  ['has voted', 'true', 1],
+])('with quorums of two, the fourth node %s', async (_what, isVoter, expected) => {
+  const step = `if (${isVoter}) shown.accepted[host.id <= 'n2' ? 0 : 1] = { ballot: 1, value: 'x' };
+    if (host.id > 'n2') return;
+    setTimeout(() => Object.assign(shown, { promised: 2, decisions: ['x'] }), 100);
+    if (host.id === 'n1') setTimeout(() => (shown.accepted[2] = { ballot: 2, value: 'y' }), 200);`;
+  const source = nodesThat(step, 'promised: 1, accepted: []');
+  const { code, text } = await run(source, FOUR);
+  expect(code, text).toBe(expected);
+});
+
+slow.each([
+  ['is free to vote', 1, 0],
+  ['has promised a higher ballot', 2, 1],
+])('a node counts itself beside one vote, and %s', async (_what, promise, expected) => {
+  const step = `if (host.id === 'n2') shown.accepted[0] = { ballot: 1, value: 'x' };
+    if (host.id !== 'n1') return;
+    shown.promised = ${promise};
+    setTimeout(() => shown.decisions.push('x'), 100);`;
+  const source = nodesThat(step, "promised: 1, accepted: [{ ballot: 0, value: 'old' }]");
+  const { code, text } = await run(source, NAMED);
+  expect(code, text).toBe(expected);
+});
+
+slow.each([
+  ['', 3, 'let `observe` return `quorum`'],
+  ['quorum: 2,', 1, 'lacks the votes of a quorum'],
+  ['prepareQuorum: 3, acceptQuorum: 1,', 0, 'holds'],
+])('one vote decides, and the nodes observe { %s }', async (quorums, expected, said) => {
+  const step = `if (host.id !== 'n1') return; ${VOTES}`;
+  const source = nodesThat(step, 'promised: 1, accepted: []').replace('quorum: 2,', quorums);
+  const { code, text } = await run(source);
+  expect(code, text).toBe(expected);
+  expect(unfolded(text)).toContain(said);
+});
+
+slow.each([
+  ['master', 0],
+  ['follower', 1],
+])('a %s that has begun a ballot copies a vote of a lower one', async (role, expected) => {
+  const step = `if (host.id !== 'n1') return;
+    shown.promised = 2;
+    setTimeout(() => {
+      shown.accepted.push({ ballot: 1, value: 'x' });
+      host.send('n2', 'Accept');
+    }, 100);`;
+  const fields = `decisions: { first: 1 }, promised: 1, accepted: [], role: '${role}'`;
+  const { code, text } = await run(nodesThat(step, fields));
+  expect(code, text).toBe(expected);
 });
 
 slow('a decision whose votes are at another position names both fields', async () => {
@@ -173,14 +228,17 @@ slow.each([
 });
 
 slow.each(['qourum', 'quorums'])('named, the field %s only gets a hint', async (field) => {
-  const source = nodesThat(VOTES, `promised: 0, accepted: [], ${field}: 2`);
+  const source = nodesThat(VOTES, `promised: 0, accepted: [], ${field}: 2`).replace(
+    'quorum: 2,',
+    '',
+  );
   const { code, text } = await run(source, NAMED);
   expect(unfolded(text)).toContain(`rename ${field} to quorum`);
   expect(code).toBe(0);
 });
 
 slow.each([
-  ['{ proposalId: 1, rank: 2 }, { proposalId: 2, rank: 1 }', /observe { round, node }/, 0],
+  ['{ proposalId: 1, rank: 2 }, { proposalId: 2, rank: 1 }', /inconclusive.*as { round, node }/, 0],
   ['{ n: 1, nodeId: 2 }, { n: 2, nodeId: 1 }', /holds/, 0],
   ['{ n: 2, nodeId: 2 }, { n: 1, nodeId: 1 }', /forgets its promise/, 1],
   ['{ n: 2, nodeId: 1 }, { n: 1, nodeId: 2 }, { n: 2, nodeId: 1 }', /another way/, 1],

@@ -305,6 +305,8 @@ export interface RecordFacts {
   'rule-memory': { rule: string };
   /** What a check guesses about the fields that it reads. */
   'rule-hint': { rule: string; hint: string };
+  /** A rule of `consensus/voting` is broken under a condition that no node has stated. */
+  'voting-unconfirmed': { rule: string; condition: string };
   /** The module offers a rule in its export `kind`, and the scenario does not check it. */
   'rule-unchecked': {
     module: string;

@@ -149,6 +149,10 @@ export const ruleRows = {
     ],
     grade: 'thin',
   },
+  'voting-unconfirmed': {
+    message: ['consensus/voting saw a step ({rule}) that is wrong {condition}'],
+    grade: 'untested',
+  },
   'voting-excused': {
     message: ['consensus/voting excused a wrong step in {runs} of the runs'],
     remedies: [

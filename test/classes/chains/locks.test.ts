@@ -23,6 +23,8 @@ const BYZANTINE = {
 };
 const crashAt = (at: string, more = {}) => ({ faults: [{ at, crash: 'n1', for: '9ms' }], ...more });
 const afterLock = (...steps: Steps): Steps => [...LOCKED_ON_A, ...steps];
+const voteOfType = (type: string): string =>
+  `votes.push({ type: '${type}', height, view: 2, value: 'x' }); tell()`;
 /** These two steps give the check a vote to judge at another node. */
 const JUDGED: Steps = [
   ['n2', "precommit(1, 'a')"],
@@ -34,6 +36,9 @@ const RIGHT: Record<string, Case> = {
   'a vote for the locked value': { steps: afterLock(['n1', "vote(2, 'a')"]) },
   'a vote after a later quorum': {
     steps: afterLock([OTHERS, "vote(2, 'x')"], ['n1', "vote(3, 'x')"]),
+  },
+  'a vote of a later phase after a quorum in its view': {
+    steps: afterLock([OTHERS, "vote(2, 'x')"], ['n1', voteOfType('second')]),
   },
   'a quorum that needs a Byzantine node': {
     steps: afterLock(['n2 n3', "vote(2, 'x')"], ['n1', "vote(3, 'x')"]),
@@ -94,6 +99,9 @@ const RIGHT: Record<string, Case> = {
 
 const WRONG: Record<string, Case> = {
   'a vote for another value': { steps: afterLock(['n1', "vote(2, 'x')"]) },
+  'a vote whose type sounds like a later phase': {
+    steps: afterLock(['n1', voteOfType('committee-prevote')]),
+  },
   'the first of two votes in one step': { steps: afterLock(['n1', "vote(2, 'x'); vote(3, 'a')"]) },
   'a vote against a lock of view 0': {
     steps: [

@@ -186,6 +186,7 @@ export const ofRules: Advice = {
       { omits: ['observe', '`decisions`'] },
     ),
   ],
+  'voting-unconfirmed': 'names its cause',
   'voting-excused': [
     fitting(
       'with a wiped disk',

@@ -102,6 +102,13 @@ const SLIPPING = `export const defaultOptions = { slip: 'none' };
   };
   export const searchRequests = () => [{ type: 'skip' }];`;
 
+const DECIDING_ALONE = `export default ({ id }) => {
+  const shown = { decisions: [], promised: 1, accepted: [] };
+  if (id === 'n1') setTimeout(() => shown.accepted.push({ ballot: 1, value: 'x' }), 100);
+  if (id === 'n1') setTimeout(() => shown.decisions.push('x'), 200);
+  return { receive() {}, observe: () => shown };
+};`;
+
 export function slipping(slip: string, fields: object = {}): Example {
   return search(12, { ...ALONE, options: { slip }, ...fields }, own(SLIPPING));
 }
@@ -118,6 +125,7 @@ export const ofChecks: Examples = {
   'field-always-undefined': slipping('undefined'),
   'decisions-all-alike': slipping('alike'),
   'vote-for-null': slipping('null'),
+  'voting-unconfirmed': run(OWN, own(DECIDING_ALONE)),
   'command-always-threw': slipping('asserts'),
   'fields-unfit': unfit(),
 };
