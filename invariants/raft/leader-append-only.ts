@@ -2,7 +2,7 @@
 import type { Finding } from '../../sim/engine/index.ts';
 import type { Log } from '../../protocols/common/index.ts';
 import { nodeIdOf } from '../nodes.ts';
-import { isSameData } from './server.ts';
+import { isSameEntry } from './server.ts';
 import type { Change, Checker, Entry, Implementation, Property } from './server.ts';
 import { aboutEntry } from './facts.ts';
 
@@ -45,7 +45,7 @@ class LeaderAppendOnly implements Checker {
     this.remember(change);
     let index = state.log.firstChange(before);
     // An entry may be replaced by its equal.
-    while (index <= before.lastIndex && isSameData(lastSeen.log.at(index), state.log.at(index))) {
+    while (index <= before.lastIndex && isSameEntry(lastSeen.log.at(index), state.log.at(index))) {
       index++;
     }
     return index > before.lastIndex ? null : removed(this.raft, change, lastSeen, index);

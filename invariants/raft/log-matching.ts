@@ -2,7 +2,7 @@
 import { finish, hashPlain, mix, type Finding, type WorldView } from '../../sim/engine/index.ts';
 import { nodeIdOf } from '../nodes.ts';
 import { Positions } from '../positions.ts';
-import { isSameData, lowestBase, NONE } from './server.ts';
+import { isOfWitness, isSameEntry, lowestBase, NONE } from './server.ts';
 import type { Change, Checker, Entry, Implementation, Property, Server } from './server.ts';
 import { aboutEntry } from './facts.ts';
 
@@ -86,7 +86,10 @@ class LogMatching implements Checker {
     const newest = this.links.get(index) ?? null;
     let link = newest;
     while (link !== null && link.entry.term !== entry.term) link = link.other;
-    if (link === null) {
+    // A witness's entry gives way to the first one with a command.
+    const isFuller =
+      link?.previousTerm === previousTerm && isOfWitness(link.entry) && !isOfWitness(entry);
+    if (link === null || isFuller) {
       const event = world.eventIndex;
       this.links.set(index, { entry, previousTerm, node, event, other: newest, hash: 0 });
       return null;
@@ -99,7 +102,7 @@ class LogMatching implements Checker {
       ];
       return differ(world, index, entry, facts, 'predecessor');
     }
-    if (isSameData(link.entry, entry)) return null;
+    if (isSameEntry(link.entry, entry)) return null;
     const facts = [
       [link.node, link.event, this.raft.describe(link.entry)] as const,
       [node, world.eventIndex, this.raft.describe(entry)] as const,

@@ -5,6 +5,7 @@ import {
   type Observation,
   type RaftObservation,
 } from '../../sim/engine/index.ts';
+import { NO_DATA } from './server.ts';
 import type { Electorates } from './steps/voters.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -72,7 +73,7 @@ function observationOf(state: RaftObservation): ServerObservation | string {
     firstIndex: base + 1,
     lastIndex: Math.max(base, first + entries.length - 1),
     termAt: (index) => (index === base ? baseTerm : (at(index)?.term ?? -1)),
-    at,
+    at: 'appliedData' in state && state.appliedData === null ? (index) => termOnly(at(index)) : at,
   };
   const role = state.role.toLowerCase();
   const { votedFor, electorates } = state;
@@ -94,6 +95,10 @@ function observationOf(state: RaftObservation): ServerObservation | string {
   const groups = groupsIn(electorates);
   if (groups !== null) seen.electorates = groups;
   return seen;
+}
+
+function termOnly(entry: { readonly term: number } | undefined): object | undefined {
+  return entry && { term: entry.term, command: NO_DATA };
 }
 
 type Writable<Value> = { -readonly [Field in keyof Value]: Value[Field] };

@@ -11,6 +11,19 @@ export interface Entry {
   readonly term: number;
 }
 
+/** Stands for each command in the log of a witness, which stores only terms. */
+export const NO_DATA = '(a server without data)';
+
+export function isOfWitness(entry: Entry): boolean {
+  return 'command' in entry && entry.command === NO_DATA;
+}
+
+export function isSameEntry(a: Entry | undefined, b: Entry | undefined): boolean {
+  if (isSameData(a, b)) return true;
+  if (a === undefined || b === undefined || a.term !== b.term) return false;
+  return isOfWitness(a) || isOfWitness(b);
+}
+
 export interface Server {
   readonly currentTerm: number;
   readonly commitIndex: number;

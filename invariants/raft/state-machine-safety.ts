@@ -2,11 +2,11 @@
 import { finish, hashPlain, mix, type Finding, type WorldView } from '../../sim/engine/index.ts';
 import { nodeIdOf } from '../nodes.ts';
 import { Positions } from '../positions.ts';
-import { isSameData, lowestBase } from './server.ts';
+import { isOfWitness, isSameData, lowestBase } from './server.ts';
 import type { Change, Checker, Entry, Implementation, Property } from './server.ts';
 import { aboutEntry } from './facts.ts';
 
-/** The entry first applied at an index. For a snapshot only the term is known. */
+/** The entry first applied at an index. For a snapshot or a witness only the term is known. */
 interface Applied {
   readonly term: number;
   readonly entry: Entry | null;
@@ -81,7 +81,7 @@ class StateMachineSafety implements Checker {
     const first = this.applied.get(index);
     if (first !== undefined && first.entry === entry && entry !== null) return null;
     const second = { term, entry, node, event: world.eventIndex, hash: 0 };
-    if (first === undefined || (first.entry === null && first.term === term)) {
+    if (first === undefined || (!hasCommand(first) && first.term === term)) {
       this.applied.set(index, second);
       return null;
     }
@@ -89,9 +89,13 @@ class StateMachineSafety implements Checker {
   }
 }
 
+function hasCommand({ entry }: Applied): boolean {
+  return entry !== null && !isOfWitness(entry);
+}
+
 function isSame(first: Applied, second: Applied): boolean {
   if (first.term !== second.term) return false;
-  if (first.entry === null || second.entry === null) return true;
+  if (!hasCommand(first) || !hasCommand(second)) return true;
   return isSameData(first.entry, second.entry);
 }
 

@@ -1,5 +1,4 @@
 /** Compiles the user's module for the realm of the simulated Node.js. */
-import type { Digest } from '../engine/index.ts';
 import { readFileSync } from 'node:fs';
 import { agreement, termination } from '../../invariants/index.ts';
 import { contentHash, jointMembershipChanges, membershipChanges } from '../engine/index.ts';
@@ -23,8 +22,6 @@ export interface ClassCode {
   /** What the code gets in place of some packages, by name. */
   readonly replaced: Map<string, Source>;
   readonly heap: HeapWatch;
-  /** While it has a list, that gets the digests of all nodes. */
-  readonly digests: { list: Digest[] | null };
   readonly instrumented: Instrumented;
   isCurrent(): boolean;
 }
@@ -90,7 +87,6 @@ export function compileClass(name: string, path: string): ClassCode {
     replaced,
     folders: code.folders,
     heap: new HeapWatch(),
-    digests: { list: null },
     instrumented: code,
     isCurrent: () => code.isCurrent,
   };

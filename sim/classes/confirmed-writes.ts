@@ -6,6 +6,7 @@ import { commandOf, isSameData, readRaftState } from '../../invariants/index.ts'
 import type { ServerObservation } from '../../invariants/index.ts';
 import type { Finding, Invariant, LogView, Monitor, NodeView } from '../engine/index.ts';
 import type { Request, WorldView } from '../engine/index.ts';
+import { exactText } from '../engine/index.ts';
 import { stepsTo } from './inputs.ts';
 import type { ClassState } from './protocol.ts';
 import type { Step } from './step.ts';
@@ -113,14 +114,31 @@ function after(entry: Appended, { log, decided }: ServerObservation): Appended |
   const base = log.firstIndex - 1;
   const isOther =
     entry.index < base ? log.termAt(base) < entry.term : log.termAt(entry.index) !== entry.term;
-  return isOther ? { ...entry, isReplaced: true } : null;
+  // Unless the entry shows the write, another entry may hold it in a form that cannot be read.
+  const isLost = isOther && showsWrite(entry.command, entry.request);
+  return isLost ? { ...entry, isReplaced: true } : null;
 }
 
-function hasCommandElsewhere(log: LogView, { index, term, command }: Appended): boolean {
+/** Whether a command of the log has the key and the value of the request among its words. */
+function showsWrite(command: unknown, request: Request): boolean {
+  const { key = '', value = '' } = request.command as { key?: unknown; value?: unknown };
+  const words = wordsIn(command);
+  return wordsIn([key, value]).every((word) => words.includes(word));
+}
+
+function wordsIn(value: unknown): string[] {
+  return exactText(value).match(/[a-z\d]+/gi) ?? [];
+}
+
+function hasCommandElsewhere(log: LogView, { request, index, term, command }: Appended): boolean {
   if (command === null) return false;
   for (let other = log.firstIndex; other <= log.lastIndex; other++) {
-    const isOwn = other === index && log.termAt(other) === term;
-    if (!isOwn && isSameData(commandOf(log.at?.(other)), command)) return true;
+    if (other === index && log.termAt(other) === term) continue;
+    const held = commandOf(log.at?.(other));
+    // A later leader may wrap the same write differently.
+    if (isSameData(held, command) || (log.termAt(other) > term && showsWrite(held, request))) {
+      return true;
+    }
   }
   return false;
 }

@@ -10,18 +10,21 @@ const MOST_CAUSES = 50;
 
 /** Null if no failed write can excuse the failure. */
 export function stopAfterWrite({ ports, process }: LiveNode, failure: Error): WriteStop | null {
-  if (!ports.hasFailedWrite || isCertainBug(failure)) return null;
+  if (!ports.hasFailedWrite) return null;
+  if (failure instanceof ModuleError || failure instanceof NotSimulatedError) return null;
+  // `assert.ifError` throws an AssertionError that holds the write's error.
+  const namesCause = carriesWriteError(process.thrown);
+  if (!namesCause && isCertainBug(failure)) return null;
   const { message: text } = failure;
   const [line = ''] = text.split('\n', 1);
   const key = line.replaceAll(/\d+|\p{Cc}/gu, '#').slice(0, LONGEST_KEY);
   // A node that stops in the tick of the write's error need not name that cause.
-  const isExplained = ports.hasJustFailed || carriesWriteError(process.thrown);
+  const isExplained = ports.hasJustFailed || namesCause;
   return { isAfterFailedWrite: true, text, key, isExplained };
 }
 
-function isCertainBug(failure: Error): boolean {
-  if (failure instanceof ModuleError || failure instanceof NotSimulatedError) return true;
-  return isSlip(failure.message) || failure.message.startsWith('AssertionError');
+function isCertainBug({ message }: Error): boolean {
+  return isSlip(message) || message.startsWith('AssertionError');
 }
 
 /** Whether it is that error, quotes its code, or has it in a field such as `cause` or `errors`. */

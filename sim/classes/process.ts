@@ -58,7 +58,6 @@ export class ClassProcess {
     processes.set(this.instance, this);
     this.instance.timers.keepNoLists();
     this.instance.own.isStrict = true;
-    this.instance.own.digests = code.digests;
     this.instance.holding.add({ holds: true });
   }
 

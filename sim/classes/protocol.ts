@@ -2,7 +2,7 @@
 import type { ServerObservation } from '../../invariants/index.ts';
 import { finish, mix, mixString, runFact } from '../engine/index.ts';
 import type { Effects, Plain, Protocol, WithWork, WorkEffects } from '../engine/index.ts';
-import type { Digest, WithClassDetails } from '../engine/index.ts';
+import type { WithClassDetails } from '../engine/index.ts';
 import { cautiousClient } from './client.ts';
 import { packageSizesOf, type ClassCode } from './code.ts';
 import { messageTexts } from './deciding-fields.ts';
@@ -144,16 +144,6 @@ export function classProtocol(
     ignoredHook: probed.ignoredHook,
     hasUsedKey: () => hasUsedKey,
     signsOnlyWithHost,
-    digestsDuring(work) {
-      const list: Digest[] = [];
-      code.digests.list = list;
-      try {
-        work();
-      } finally {
-        code.digests.list = null;
-      }
-      return list;
-    },
     isRoutineTimer: ({ $inputs }, name, key) =>
       name === TICKS || $inputs.routineTimers.some((one) => one.name === name && one.key === key),
     hasDistantTimeout: ({ $inputs }) => $inputs.hasDistantTimeout,

@@ -191,5 +191,5 @@ export { MALFORMED_LIE, SPOILED_EVIDENCE } from './warnings.ts';
 export { noteHit, type Hit, type HitEffects, type Mark } from './hits.ts';
 export { BORROWED_LIE, EXCEPTION_AFTER_LIE } from './warnings.ts';
 export type { LieDoubt } from './check-outcome.ts';
-export type { Digest, Parser } from './nodes/class-details.ts';
+export type { Parser } from './nodes/class-details.ts';
 export { drain, type Work } from './slices.ts';

@@ -2,7 +2,7 @@
 import type { Finding, World } from '../../../sim/engine/index.ts';
 import { aboutEntry } from '../facts.ts';
 import { leaderCompleteness } from '../leader-completeness.ts';
-import { isSameData, type Entry } from '../server.ts';
+import { isSameEntry, type Entry } from '../server.ts';
 import type { Report, Step, StepChecker, StepRule } from './rule.ts';
 
 export const committedEntryStays: StepRule = {
@@ -56,7 +56,7 @@ function erasureBetween(before: Report, after: Report): Erasure | null {
   const last = lastCommitted(before);
   for (let index = log.firstChange(before.state); index <= last; index++) {
     const entry = before.state.log.at(index);
-    if (entry === undefined || isSameData(entry, log.at(index))) continue;
+    if (entry === undefined || isSameEntry(entry, log.at(index))) continue;
     return { index, entry, before, after };
   }
   return null;

@@ -38,12 +38,6 @@ interface Submission {
   readonly text: string;
 }
 
-/** A result of `createHash`, and what it was made of, as text. */
-export interface Digest {
-  readonly input: string;
-  readonly output: string;
-}
-
 export interface ClassDetails {
   /** How many inputs the node has taken since its start. */
   readonly steps: number;
@@ -89,8 +83,6 @@ export interface WithClassDetails<State = object> {
   /** Whether `host.sign` makes all of its signatures, if its module says so. */
   readonly signsOnlyWithHost?: boolean | undefined;
   readonly parser?: Parser | undefined;
-  /** Returns the digests that its nodes make during `work`. */
-  digestsDuring?(work: () => void): readonly Digest[];
   /** Whether the timer has had one period since the node's start, and so is no growing timeout. */
   isRoutineTimer?(state: State, name: string, key: string): boolean;
   /** Whether the node waits for a timeout that is too long to be among its timers. */

@@ -43,8 +43,10 @@ export function checksOfClass(
   const { workload, consistency_requirement: level = 'linearizable' } = wanted;
   const confirms = isRaft && (workload?.clients ?? 0) > 0 && level === 'linearizable';
   const asksMembers = offers(MEMBER_PROGRESS) && knowsPuts(wanted);
+  // A quorum of three in four fits a Paxos too. If a member lags, the stricter check only asks.
   const isByzantineSize = nodes >= 4 && 3 * Number(seen['quorum']) >= 2 * nodes;
-  const usual = isByzantineSize && !isRaft ? CLUSTER_PROGRESS : MEMBER_PROGRESS;
+  const isPbft = isByzantineSize && (seen['role'] === 'primary' || seen['role'] === 'backup');
+  const usual = isPbft && !isRaft ? CLUSTER_PROGRESS : MEMBER_PROGRESS;
   return {
     further: [
       ...checksOfFields(seen),

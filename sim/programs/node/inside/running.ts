@@ -1,7 +1,6 @@
 /**
  * A running program as the simulated Node modules see it. Types only; instance.ts implements them.
  */
-import type { Digest } from '../../../engine/index.ts';
 import type { ProcessOptions } from '../../machine/index.ts';
 import type { DnsView, SlowSync, NodeId, OpenStream, Plain } from '../../../engine/index.ts';
 import type { Disk } from '../../machine/disk/disk.ts';
@@ -184,8 +183,6 @@ export interface Builtins {
   ignoredHook?: string;
   /** It has signed, authenticated or encrypted something with a key. */
   hasUsedKey?: true;
-  /** While it has a list, that gets each digest of `createHash`. */
-  digests?: { list: Digest[] | null };
   /** It has used that cache, so it evaluates further packages itself, and they get its stubs. */
   mayStub: boolean;
   /** The packages that it has taken from the keeper. */

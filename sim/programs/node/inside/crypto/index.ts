@@ -253,23 +253,3 @@ for (const [module, names] of KEYED) {
     });
   }
 }
-
-/** A digest of a secret is a MAC too, so the attack on a class has to see what was hashed. */
-cryptoModule['createHash'] = function createHash(...given: Parameters<typeof crypto.createHash>) {
-  const hash = crypto.createHash(...given);
-  const { list = null } = running().own.digests ?? {};
-  if (list === null) return hash;
-  const [update, digest] = [hash.update.bind(hash), hash.digest.bind(hash)] as Work[];
-  let input = '';
-  return Object.assign(hash, {
-    update(...data: unknown[]) {
-      input += ` ${String(data[0])}`;
-      return update?.(...data);
-    },
-    digest(...encoding: unknown[]) {
-      const result = digest?.(...encoding) as string | Buffer;
-      list.push({ input, output: result.toString('hex') });
-      return result;
-    },
-  });
-};
