@@ -190,7 +190,7 @@ const help = helpAfterOptions({
   ],
   exitCodes: {
     0: 'passed',
-    1: 'an invariant was violated',
+    1: 'an invariant was violated (replay exits with 0 if the run matches its trace)',
     2: 'invalid input or options',
     3: 'inconclusive',
     4: 'a replay diverged',

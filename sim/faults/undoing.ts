@@ -32,7 +32,7 @@ export function latestFaultText(world: World, done: FaultAction): string | null 
   if (text === null) return null;
   if (kind === 'end') return partialEndText(world, done['fault'] as Fault) ?? text;
   if (world.struck !== null && endsRandomFaults(world.struck.action))
-    return `the random faults end, and so do all others: ${text}`;
+    return `fault injection stops: ${text}`;
   const isSparing = kind in linkKinds && sparesClients(world, done as MessageFault);
   return isSparing ? `${text}; the links of clients are spared` : text;
 }

@@ -160,7 +160,7 @@ test('the end of random faults also heals those of a timeline, and says so', () 
   const random = 'network_assumptions: { partition_probability: 0.0001 }';
   expect(storyOf(`${random}\nfaults: [{ at: 10ms, crash: n1 }]`)).toEqual([
     'n1 crashes',
-    'the random faults end, and so do all others: n1 runs again',
+    'fault injection stops: n1 runs again',
   ]);
 });
 

@@ -20,23 +20,23 @@ const raftInvariants = [
 ];
 
 // A majority that is one too small may be right for every odd size.
-test.each([3, 4, 5])('Raft keeps its five invariants on %i nodes', (nodes) => {
+test.each([3, 4, 5])('Raft keeps its five invariants on %i nodes', async (nodes) => {
   const raft = subject({ protocol: 'raft', cluster_config: { nodes }, workload });
   // Without an id, `holds` checks all other invariants too, such as linearizability.
   const isSafe = fc.property(
     schedules(raft),
     (run) => raftInvariants.every((id) => run.holds(id)) && run.holds(),
   );
-  fc.assert(isSafe, { ...settings, numRuns: amount(100, 2000) });
+  await fc.assert(isSafe, { ...settings, numRuns: amount(100, 2000) });
 });
 
-test.each([3, 5])('Multi-Paxos is safe on %i nodes', (nodes) => {
+test.each([3, 5])('Multi-Paxos is safe on %i nodes', async (nodes) => {
   const paxos = subject({ protocol: 'multi-paxos', cluster_config: { nodes }, workload });
   const isSafe = fc.property(schedules(paxos), (run) => run.holds());
-  fc.assert(isSafe, settings);
+  await fc.assert(isSafe, settings);
 });
 
-test('PBFT is safe on four nodes, although its first primary is Byzantine', () => {
+test('PBFT is safe on four nodes, although its first primary is Byzantine', async () => {
   const pbft = subject({
     protocol: 'pbft',
     cluster_config: { nodes: 4 },
@@ -44,5 +44,5 @@ test('PBFT is safe on four nodes, although its first primary is Byzantine', () =
     workload,
   });
   const isSafe = fc.property(schedules(pbft), (run) => run.holds());
-  fc.assert(isSafe, settings);
+  await fc.assert(isSafe, settings);
 });

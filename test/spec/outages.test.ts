@@ -98,7 +98,7 @@ slow('the story counts the lies, and tells when they begin and end', async () =>
   expect(out).not.toContain(' lies to ');
   expect(out).toContain(` ${total} lies,`);
   expect(out).not.toContain('digest is');
-  expect(out.match(/lies from now on/g)).toHaveLength(1);
+  expect(out.match(/turns Byzantine/g)).toHaveLength(1);
   expect(out).toContain('no node lies any more');
 });
 

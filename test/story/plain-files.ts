@@ -32,7 +32,8 @@ export async function leftOut(file: string, seed: string, story: string): Promis
       if (skipped !== undefined || hitsNoNode || what === 'byzantine') return;
       const time = ` ${Math.round(world.now / 1000)} ms `;
       if (['lie', 'twin', 'amnesia'].includes(kind)) lies++;
-      else if (kind === 'byzantine') wanted.add(`${(nodes as string[]).join()} lies from now on`);
+      else if (kind === 'byzantine')
+        wanted.add(`${(nodes as string[]).join()} (turns Byzantine|lies from now on)`);
       else {
         const isEnd = kind === 'end' || kind === 'heal';
         if (!isEnd) wanted.add(`${time}.*(splits|cut off|\\bsees? |are lost)`);

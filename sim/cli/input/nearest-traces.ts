@@ -36,9 +36,9 @@ export function nearestTraces(words: readonly string[], command: string): string
       `    ${command} ${quoted(path)}`,
     ]);
   if (lines.length === 0)
-    return '\nThere is no trace in out/. To save one, use the line "Reproduce" of the failure.';
+    return '\nThere is no trace in out/. To save one, use the "Reproduce" line of the failure.';
   const heading = `The ${ranked[0]?.score === 0 ? 'latest' : 'nearest'} traces:`;
-  const other = 'To save another, use the line "Reproduce" of its failure.';
+  const other = 'To save another, use the "Reproduce" line of its failure.';
   return ['', heading, ...lines.map((line) => printable(line)), other].join('\n');
 }
 

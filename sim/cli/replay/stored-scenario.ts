@@ -19,7 +19,7 @@ export function noteStoredScenario(
   const bugs = mutants.length === 0 ? '' : `, with mutants: [${mutants.join(', ')}]`;
   const rest =
     edited === null
-      ? 'To test an edit of the scenario, use the line "Reproduce" of the failure.'
+      ? 'To test an edit of the scenario, use the "Reproduce" line of the failure.'
       : `It ignores your edit of ${edited}. To test that, run this with any flags that you used:`;
   const text = `A replay runs the scenario that is stored in the trace${bugs}. ${rest}`;
   io.note(noteText(printable(text), session));

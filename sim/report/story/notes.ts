@@ -104,10 +104,13 @@ export function overviewOfNotes(
   );
   // A failure may have its cause in a rare note.
   const left = violation === null && kinds.length > room + 1 ? kinds.splice(room) : [];
-  const counts = left.map(([kind, { length }]) => `${kind} (${count(length, 'time')})`).join(', ');
+  const omitted = left.reduce((sum, [, notes]) => sum + notes.length, 0);
   return {
     lines: [...main, ...kinds.map(([, same]) => noteLine(same, false))],
-    rest: left.length === 0 ? null : `the nodes also noted ${counts}`,
+    rest:
+      left.length === 0
+        ? null
+        : `${count(omitted, 'note')} of other kinds are omitted; -v shows every event`,
   };
 }
 

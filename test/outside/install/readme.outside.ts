@@ -35,7 +35,7 @@ test('the commands of the README work as printed', async () => {
   // Its installs ask the registry what is current.
   project.env['npm_config_prefer_offline'] = 'false';
   const shown = blocks('README.md', 'sh').map((block) => block.trim().split('\n'));
-  const [[scenario] = [], [search, replay] = [], install = []] = shown;
+  const [[scenario] = [], [search, replay] = [], [lesson] = [], install = []] = shown;
   const [runVitest = 'false'] = /npx --no vitest [^`]+/.exec(checkout.read('README.md')) ?? [];
   const runInProject = (line = 'false', code = 0) =>
     project.run(line.replace(/.*npm run sim --/, 'npx --no schism'), code);
@@ -46,6 +46,7 @@ test('the commands of the README work as printed', async () => {
   await runInProject(scenario);
   expect(await runInProject(search, 1)).toContain('raft/leader-completeness');
   await runInProject(replay);
+  expect(await runInProject(lesson)).toContain('Lesson: Figure 8');
   expect(await runInProject(rows[0])).toContain('stages');
   expect(project.read('node_modules/schism/invariants/raft/figure3.ts')).toContain('logMatching');
   // The examples of the help and the guides run the other rows.

@@ -7,7 +7,7 @@ export const MOST_PERIODS = 4;
 const LIES: readonly unknown[] = ['lie', 'twin', 'amnesia'];
 
 export function lyingAtTimesText(nodes: readonly string[]): string {
-  return `${list(nodes)} ${verb(nodes.length, 'lies', 'lie')} from now on, at times`;
+  return `${list(nodes)} ${verb(nodes.length, 'turns', 'turn')} Byzantine`;
 }
 
 export const beginsLying = ({ fault }: Step): boolean => fault?.kind === 'byzantine';
