@@ -158,3 +158,14 @@ test.each([
     { invokedAt: 2, completedAt: 3, start: 4, end: 5 },
   ]);
 });
+
+test('the context in the page has the stale read, however many operations precede it', async () => {
+  const others = Array.from({ length: 600 }, () => read('1')).flat();
+  const lastRead = read('7').map(([, ...rest]) => ['9', ...rest]);
+  const first = write.map(([process, type, f]) => [process, type, f, '7']);
+  writeFileSync(path('long.log'), log(...first, ...write, ...others, ...lastRead));
+  await cli(['check', path('long.log'), '--html', path('long.html')]);
+  const [, context = ''] = readFileSync(path('long.html'), 'utf8').split('<details>');
+  expect(context).toMatch(/the first and last of the 60\d operations/);
+  expect(context).toMatch(/class="conflict"[^>]*>read → 7/);
+});

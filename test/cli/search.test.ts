@@ -1,6 +1,6 @@
 /** `schism search`: its findings, files, output and exit codes. */
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { extname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { SearchTotals } from '../../sim/pipeline/index.ts';
 import { progressText } from '../../sim/cli/testing/progress.ts';
@@ -54,6 +54,14 @@ describe('exit codes', () => {
     const { code, out } = await cli(['search', broken, '--out', `${folder}/one/`]);
     expect(code).toBe(1);
     expect(out).toContain('✗ raft/leader-completeness: ');
+  });
+
+  slow('--no-html saves the trace without a page', async () => {
+    const { code } = await cli(['search', broken, '--no-html', '--out', `${folder}/bare/`]);
+    const endings = readdirSync(join(folder, 'bare')).map((name) => extname(name));
+    expect(code).toBe(1);
+    expect(endings).toContain('.msgpack');
+    expect(endings).not.toContain('.html');
   });
 
   slow('0 when the scenario expects the violation', async () => {

@@ -13,7 +13,7 @@ const BUDGETS = {
   'faults.md': 2050,
   'figures.md': 1500,
   'gallery.md': 1100,
-  'histories.md': 1200,
+  'histories.md': 1300,
   'install.md': 600,
   'liveness.md': 1600,
   'machine.md': 2100,

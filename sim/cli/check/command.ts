@@ -13,13 +13,14 @@ import type {
   Model,
   TransactionModel,
 } from '../../../invariants/history/index.ts';
-import { otherNames, promises } from '../../history/formats/index.ts';
+import { otherNames, OWN_MODEL, promises } from '../../history/formats/index.ts';
 import { toJson, withEmptyReads } from '../../history/index.ts';
 import { preventsPass, reason, type Reason } from '../../reasons/index.ts';
 import { during } from '../../support/io/index.ts';
 import { initialOf } from './initial.ts';
 import { hasUnwrittenZero, INITIAL_HINT } from './initial-hint.ts';
 import type { CheckFlags } from './flags.ts';
+import { isModulePath, loadModel } from './own-model.ts';
 import { pageOf } from './page.ts';
 import { jsonOf, textOf, type Checked } from './report.ts';
 import { attempts, ExitCode, UsageError, writeWhole, type Session } from '../terminal/index.ts';
@@ -29,25 +30,30 @@ const transactionModels: readonly string[] = ['list-append', 'rw-register'];
 const modelNames = [...Object.keys(models), ...transactionModels, ...Object.keys(otherNames)];
 
 /** Checks every readable file, then throws if others had problems. */
-export function checkCommand(
+export async function checkCommand(
   files: readonly string[],
   flags: CheckFlags,
   session: Session,
-): ExitCode {
+): Promise<ExitCode> {
   const { io } = session;
   expectKnown('--format', flags.format, formatNames);
-  expectKnown('--model', flags.model, modelNames);
+  const { model = '' } = flags;
+  const ownModel = isModulePath(model) ? await loadModel(model) : null;
+  if (ownModel === null) expectKnown('--model', flags.model, modelNames);
+  else if (flags.initial !== undefined) {
+    throw new UsageError(`--initial: ${model} has its own initial state; change it there`);
+  }
   if (flags.html !== undefined && files.length > 1) {
     throw new UsageError('--html supports only one history: name a single file');
   }
   const { histories, problems } = during('reading the histories', () =>
-    readHistories(files, flags.format, flags.model, io),
+    readHistories(files, flags.format, ownModel === null ? flags.model : OWN_MODEL, io),
   );
   const checked = histories.flatMap((history) => {
     const own: string[] = [];
     const one = attempts(own)(() =>
       during(`checking ${history.file}: ${history.read.history.length} operations`, () =>
-        checkOne(history, flags),
+        checkOne(history, flags, ownModel),
       ),
     );
     problems.push(...own.map((text) => (files.length > 1 ? `${history.file}: ${text}` : text)));
@@ -75,14 +81,19 @@ export function checkCommand(
 const secondsForVerdict = 10;
 const secondsForCounterexample = 3;
 
-function checkOne({ file, read }: NamedHistory, flags: CheckFlags): Checked {
+function checkOne(
+  { file, read }: NamedHistory,
+  flags: CheckFlags,
+  ownModel: Model | null,
+): Checked {
   // A history that was read without problems has both.
-  const [modelName, object] = [read.model ?? '', read.object ?? ''];
+  const modelName = ownModel?.name ?? read.model ?? '';
+  const object = read.object ?? '';
   const isTransactions = transactionModels.includes(object);
   const initial = initialOf(flags.initial, object, read.history);
   const model = isTransactions
     ? (object as TransactionModel)
-    : (models[object]?.(initial) as Model);
+    : (ownModel ?? (models[object]?.(initial) as Model));
   const consistency = flags.consistency ?? defaultConsistency(modelName, isTransactions);
   const quiescentAt = flags.quiescentAt ?? read.quiescentAt;
   const request: CheckRequest = {
@@ -110,6 +121,8 @@ function checkOne({ file, read }: NamedHistory, flags: CheckFlags): Checked {
     const exhausted = 'no operation succeeded, so nothing was tested';
     const result: CheckResult = isVacuous ? { ...found, verdict: 'unknown', exhausted } : found;
     const checked = { file, read, model, modelName, consistency, result, cpuMs };
+    // The hints below need to know what the operations mean.
+    if (ownModel !== null) return checked;
     const { counterexample } = result;
     if (initial === undefined && counterexample && hasUnwrittenZero(checked, counterexample))
       return { ...checked, hint: INITIAL_HINT };

@@ -18,7 +18,10 @@ export function registerCheck(program: Command, io: Io): void {
         'Schism, Jepsen, Maelstrom, Knossos and Elle.',
     )
     .argument('<files...>', 'history files; - reads standard input')
-    .option('--model <name>', 'the data type, such as register or list-append (default: inferred)')
+    .option(
+      '--model <name>',
+      'the data type, such as register, or the path of your own model (default: inferred)',
+    )
     .option(
       '--consistency <level>',
       'the level to check (default: linearizable, or strict-serializable for transactions)',
@@ -42,7 +45,7 @@ export function registerCheck(program: Command, io: Io): void {
     .action(async (files: readonly string[], flags: CheckFlags, command: Command) => {
       const { checkCommand } = await import('./command.ts');
       const all: CheckFlags = { ...command.optsWithGlobals<GlobalOptions>(), ...flags };
-      io.exit(checkCommand(files, all, sessionOf(io, all)));
+      io.exit(await checkCommand(files, all, sessionOf(io, all)));
     });
 }
 

@@ -3,7 +3,7 @@ import { describeOperation } from '../../../invariants/history/index.ts';
 import { escapeHtml } from '../../engine/index.ts';
 import type { Operation } from '../../history/index.ts';
 import { masthead, sharedStyle } from '../../support/look/index.ts';
-import type { Checked } from './report.ts';
+import { strengthText, type Checked } from './report.ts';
 import { spanOf } from './span.ts';
 
 /** At most this many operations outside the conflict are shown. */
@@ -23,22 +23,20 @@ export function pageOf(checked: Checked): string {
     position: counterexample.positions[place] ?? -1,
   }));
   const shown = part ?? [];
-  const context = read.history
-    .map((operation, position) => ({ operation, position }))
-    .filter(({ operation }) =>
-      isNear(
-        operation,
-        shown.map((each) => each.operation),
-      ),
-    )
-    .slice(0, mostContext);
+  const near = nearTo(shown, read.history);
+  const context = abridged(near, shown);
   const title = `${file}: ${result.verdict}, ${modelName} ${consistency}`;
   const hints = checked.hint === undefined ? [] : [checked.hint];
   const sentences = [...(counterexample?.because ?? []), ...hints].map(
     (sentence) => `<li>${escapeHtml(sentence)}</li>`,
   );
   const exhausted = result.exhausted === undefined ? '' : ` Reason: ${result.exhausted}.`;
-  const folded = `${context.length} of ${read.history.length} operations, those at the same time`;
+  const folded =
+    context.length < near.length
+      ? `the first and last of the ${near.length} operations at that time`
+      : `${context.length} of ${read.history.length} operations, those at the same time`;
+  const strength = strengthText(result);
+  const levels = strength === null ? '' : `<p>The ${escapeHtml(strength)}</p>`;
   return `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
@@ -48,9 +46,9 @@ export function pageOf(checked: Checked): string {
 ${masthead('history')}
 <main>
 <h1><span class="${result.verdict}">${result.verdict}</span> ${escapeHtml(file)}</h1>
-<p>${escapeHtml(modelName)}, ${escapeHtml(consistency)}: ${result.operations} operations, decided by
-${escapeHtml(result.algorithm)},
-${result.configurations} configurations.${escapeHtml(exhausted)}</p>
+<p>${escapeHtml(modelName)}, ${escapeHtml(consistency)}:
+${result.operations} operations.${escapeHtml(exhausted)}</p>
+${levels}
 ${shown.length === 0 ? '' : `<h2>Why the history is invalid</h2>\n<ol>${sentences.join('')}</ol>`}
 ${shown.length === 0 ? '' : timeline(shown, conflict, checked) + LEGEND}
 ${context.length === 0 ? '' : details(folded, timeline(context, conflict, checked))}
@@ -68,11 +66,38 @@ interface Placed {
   readonly position: number;
 }
 
-/** Whether an operation overlaps the time span of the shown operations. */
-function isNear(operation: Operation, shown: readonly Operation[]): boolean {
-  const from = Math.min(...shown.map(({ invokedAt }) => invokedAt));
-  const to = Math.max(...shown.map(({ invokedAt, completedAt }) => completedAt ?? invokedAt));
-  return operation.invokedAt <= to && (operation.completedAt ?? Infinity) >= from;
+/** The operations that overlap the time span of the shown ones. */
+function nearTo(shown: readonly Placed[], history: readonly Operation[]): Placed[] {
+  const operations = shown.map(({ operation }) => operation);
+  const from = Math.min(...operations.map(({ invokedAt }) => invokedAt));
+  const to = Math.max(...operations.map(({ invokedAt, completedAt }) => completedAt ?? invokedAt));
+  return history
+    .map((operation, position) => ({ operation, position }))
+    .filter(({ operation: { invokedAt, completedAt } }) => {
+      return invokedAt <= to && (completedAt ?? Infinity) >= from;
+    });
+}
+
+/** Leaves out the middle of a long span, except for the shown operations. */
+function abridged(near: readonly Placed[], shown: readonly Placed[]): Placed[] {
+  const kept = new Set(shown.map(({ position }) => position));
+  const half = mostContext / 2;
+  return near.filter(
+    ({ position }, i) => i < half || i >= near.length - half || kept.has(position),
+  );
+}
+
+/** An operation of unknown outcome stays open, so its client continues in a new row. */
+function rowsOf(placed: readonly Placed[]): Placed[][] {
+  const byClient = Map.groupBy(placed, ({ operation }) => operation.client);
+  return [...byClient.values()].flatMap((all) => {
+    const rows: Placed[][] = [[]];
+    for (const one of all) {
+      rows.at(-1)?.push(one);
+      if (one.operation.completedAt === null) rows.push([]);
+    }
+    return rows.filter((row) => row.length > 0);
+  });
 }
 
 /** Times are evenly spaced, because only their order matters. */
@@ -91,12 +116,13 @@ function timeline(
   ].sort((a, b) => a - b);
   const column = new Map(moments.map((moment, index) => [moment, 2 + 2 * index]));
   const end = 3 + 2 * moments.length;
-  const clients = [...new Set(placed.map(({ operation }) => operation.client))];
-  const rowOf = new Map(clients.map((client, index) => [client, index + 1]));
+  const rows = rowsOf(placed);
+  const rowOf = new Map(rows.flatMap((row, i) => row.map(({ position }) => [position, i + 1])));
   const model = typeof checked.model === 'string' ? undefined : checked.model;
-  const names = clients.map(
-    (client, index) => `<b style="grid-row:${index + 1};grid-column:1">${escapeHtml(client)}</b>`,
-  );
+  const names = rows.map(([first], i) => {
+    const client = escapeHtml(first?.operation.client ?? '');
+    return `<b style="grid-row:${i + 1};grid-column:1">${client}</b>`;
+  });
   const bars = placed.map(({ operation, position }) => {
     const from = column.get(operation.invokedAt) ?? 2;
     const to =
@@ -105,7 +131,7 @@ function timeline(
     const what = describeOperation(operation, model);
     const span = spanOf(operation, checked.read);
     const when = `${span.start} to ${span.end ?? 'unknown'}`;
-    const row = rowOf.get(operation.client) ?? 1;
+    const row = rowOf.get(position) ?? 1;
     const style = `grid-row:${row};grid-column:${from}/${Math.max(to, from + 1)}`;
     const title = escapeHtml(`${when}, operation ${position}`);
     return `<div class="${kind}" style="${style}" title="${title}">${escapeHtml(what)}</div>`;
@@ -121,7 +147,7 @@ main{max-width:72rem;margin:0 auto;padding:1rem}
 h1{font-size:1.45rem;overflow-wrap:anywhere}
 h1 span{border:2px solid;border-radius:.4rem;padding:0 .5rem}
 .invalid{color:var(--bad)}
-.timeline{display:grid;grid-auto-columns:minmax(1.5rem,auto);gap:.4rem .15rem;
+.timeline{display:grid;grid-auto-columns:minmax(max-content,auto);gap:.4rem;
   overflow-x:auto;padding:.5rem 0}
 .timeline b{position:sticky;left:0;background:var(--paper);padding-right:1rem}
 .timeline div{border:1px solid var(--line);border-radius:.3rem;padding:0 .4rem;

@@ -63,10 +63,10 @@ export function textOf(checked: Checked, { paint }: Session): string {
   const lines = [`${sign}  ${file}  ${modelName} ${consistency} (${how})`];
   if (exhausted !== undefined) lines.push(`  reason: ${exhausted}`);
   for (const { message } of checked.warnings ?? []) lines.push(`  warning: ${message}`);
-  const strength = transactionResult(result);
+  const strength = strengthText(result);
   const { anomalies = [] } = result;
   if (anomalies.length > 0) lines.push(`  anomalies: ${anomalies.join(', ')}`);
-  if (strength !== null) lines.push(strengthLine(strength));
+  if (strength !== null) lines.push(`  ${strength}`);
   if (counterexample !== undefined) lines.push('', ...conflictLines(counterexample, checked));
   if (checked.hint !== undefined) lines.push('', `  ${checked.hint}`);
   return `${lines.join('\n')}\n`;
@@ -108,10 +108,13 @@ function last(lines: readonly string[], most: number): string[] {
   return [`    … ${left} earlier (--json lists all)`, ...lines.slice(left)];
 }
 
-function strengthLine({ strongest }: TransactionResult): string {
+/** Null unless the history consists of transactions. */
+export function strengthText(result: CheckResult): string | null {
+  const strongest = transactionResult(result)?.strongest;
+  if (strongest === undefined) return null;
   const names = [strongest.plain, strongest.session, strongest.realtime];
   const holds = names.map((name) => name ?? 'nothing').join(', ');
-  return `  strongest level that holds (basic, per session, in real time): ${holds}`;
+  return `strongest level that holds (basic, per session, in real time): ${holds}`;
 }
 
 /** `c1   12 … 15   write 3` */

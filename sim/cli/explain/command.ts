@@ -2,16 +2,17 @@
 import { formatLines, printable, rareNeeds, rareText } from '../../report/index.ts';
 import { replayStory, storyJson, storyLines, whyText } from '../../report/index.ts';
 import { explain, violationText, wholeRunOf } from '../../trace/index.ts';
-import { ExitCode, type Session } from '../terminal/index.ts';
+import { ExitCode, UsageError, type Session } from '../terminal/index.ts';
 import type { ExplainFlags } from './flags.ts';
 import { learnOlderSecrets, readTraceFile } from '../input/index.ts';
+import { scenariosNamed } from './scenarios-named.ts';
 
 export async function explainCommand(
   path: string,
   flags: ExplainFlags,
   session: Session,
 ): Promise<ExitCode> {
-  const file = readTraceFile(path, session, 'explain');
+  const file = readOrLeadToLessons(path, session);
   const { trace, isWhole } = file;
   await learnOlderSecrets(trace);
   const needs = rareNeeds(trace);
@@ -30,4 +31,13 @@ export async function explainCommand(
     session.io.print(printable(violationText(trace)) + rareText(needs, session) + why);
   }
   return isWhole ? ExitCode.ok : ExitCode.usage;
+}
+
+function readOrLeadToLessons(path: string, session: Session): ReturnType<typeof readTraceFile> {
+  try {
+    return readTraceFile(path, session, 'explain');
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    throw new UsageError(error.message + scenariosNamed(path, session.call));
+  }
 }

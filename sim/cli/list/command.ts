@@ -53,13 +53,14 @@ const tables: Readonly<Record<Listed, () => readonly Item[] | Promise<readonly I
   faults: () => faults.map(({ kind, title, ends }) => ({ name: kind, text: title, ends })),
   mutants: () =>
     mutants().map(({ id, description, ...rest }) => ({ name: id, text: description, ...rest })),
+  lessons,
   traces,
 };
 
 export async function listCommand(
   what: Listed | undefined,
   flags: ListFlags,
-  { io, paint }: Session,
+  { io, paint, call }: Session,
 ): Promise<ExitCode> {
   const wanted = what === undefined ? listed : [what];
   const found = new Map<Listed, readonly Item[]>();
@@ -82,7 +83,14 @@ export async function listCommand(
       io.print('\n');
     }
   }
+  if (what === 'lessons') io.print(`\nTo open one: ${call} view --lessons NAME\n`);
   return ExitCode.ok;
+}
+
+async function lessons(): Promise<Item[]> {
+  const { lessonsIn } = await import('../../report/viewer/index.ts');
+  const all = await lessonsIn(fileURLToPath(new URL('scenarios', packageRoot())));
+  return all.map(({ id, file, lesson }) => ({ name: id, text: lesson.title, file }));
 }
 
 function traces(): Item[] {

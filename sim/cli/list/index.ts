@@ -7,14 +7,12 @@ export function registerList(program: Command, io: Io): void {
   program
     .command('list')
     .summary('list protocols, scenarios, invariants, faults or mutants (known bugs)')
-    .description(
-      'Lists the names that a scenario can use, or the regression traces, each with a description.',
-    )
+    .description('Lists the names that a scenario can use, the lessons, or the regression traces.')
     .addArgument(
-      new Argument('[what]', 'what to list (default: everything except traces)').choices([
-        ...listed,
-        'traces',
-      ]),
+      new Argument(
+        '[what]',
+        'what to list (default: everything except lessons and traces)',
+      ).choices([...listed, 'lessons', 'traces']),
     )
     .option('--json', 'print the list as JSON')
     .addHelpText('after', help)

@@ -111,9 +111,7 @@ export async function runCommand(
         return runToHarm(near, planned.open, flags, session, isOver);
       });
       const isCut = report.outcome === 'interrupted' && !isInterrupted;
-      const outcome = asked.conclude(
-        isCut ? outOfTime(report) : saveWarnings(report, flags, session),
-      );
+      const outcome = asked.conclude(isCut ? outOfTime(report) : saveWarnings(report, session));
       const covered = coveredBy(tallyRun(outcome.plan.open, outcome.run.world));
       writeVerdict(io, { ...outcome.verdict, covered });
       cases.push(caseOf(outcome));
@@ -142,12 +140,12 @@ export async function runCommand(
   return worst(outcomes);
 }
 
-function saveWarnings(report: RunReport, flags: RunFlags, style: Session): RunReport {
+function saveWarnings(report: RunReport, style: Session): RunReport {
   if (report.outcome === 'interrupted' || warningIdsOf(report.verdict).length === 0) return report;
   const { open, seed, trace } = report.plan;
   const place = trace !== null && isFile(trace.path) ? report.plan.place : null;
   const verdict = withWarningRuns(report.verdict, (id) =>
-    saveWarningOfSeed(open, id, seed, { place, style, hasPage: flags.html }),
+    saveWarningOfSeed(open, id, seed, { place, style }),
   );
   return { ...report, verdict };
 }
@@ -308,7 +306,7 @@ function planAll(
     );
     const hasMade = ({ header, footer }: TraceEnds): boolean =>
       header.scenario.text === open.text && header.seed === seed && !footer?.search;
-    const place = { name, out, owner: { ...owner, hasMade } };
+    const place = { name, out, owner: { ...owner, hasMade }, hasPage: flags.html };
     const free = basename(stemOf(place));
     return {
       file,

@@ -159,7 +159,7 @@ export class PointRuns {
       if (warned === undefined || isInterrupted || !warningIdsOf(logged).includes(id)) return null;
       const { seed, ran } = warned;
       const place = flags.trace ? this.placeOf(seed) : null;
-      return saveWarningOfSeed(ran, id, seed, { place, style: session, hasPage: flags.html });
+      return saveWarningOfSeed(ran, id, seed, { place, style: session });
     });
     return {
       point,
@@ -240,11 +240,11 @@ export class PointRuns {
 
   /** There may be a trace for each invariant, so `--out` is always a folder. */
   private placeOf(seed: string): Place {
-    const { file, options } = this.shared;
+    const { file, options, flags } = this.shared;
     const { text, scenario } = this.open;
     const asked = { ...options, set: flagsOf(this.point), input: text, scenario };
     const place = placeOf(file, seed, options.out && `${options.out}/`, asked, 'run');
-    return { ...place, name: `${baseNameOf(file)}-${this.filePrefix}${seed}` };
+    return { ...place, name: `${baseNameOf(file)}-${this.filePrefix}${seed}`, hasPage: flags.html };
   }
 
   /** The counts come only when all seeds have run, so the story is printed before them. */

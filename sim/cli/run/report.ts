@@ -7,6 +7,7 @@ import { headText, quoted, table, type Session } from '../terminal/index.ts';
 import { coveredBy, coveredRow, exitRows, tallyRun } from '../../evidence/index.ts';
 import { mutantTexts, protocolText } from '../../load/run/index.ts';
 import { latencyRows } from './latency.ts';
+import { lessonText } from './lesson-text.ts';
 import { reproduceRows, seedLabel } from './reproduce.ts';
 import { eventLines } from './event-lines.ts';
 import {
@@ -107,6 +108,8 @@ export function printResult(
   }
   if (violation === null) io.print(`${formatStory(storyData, session)}\n`);
   else io.print(causeText(causeOf(outcome, violation), session));
+  const { lesson } = plan.open.scenario;
+  if (lesson !== undefined) io.print(lessonText(lesson, plan.file, session));
   const isClean = outcome.outcome === 'passed' && violation === null;
   const note = isClean ? passedFaultModelNote(plan.open.scenario, covered) : null;
   io.print(`${details}${verdictLine(outcome, session)}\n`);
@@ -143,7 +146,7 @@ function traceRows(report: RunReport, page: string | null, { call }: Session): R
   const { trace } = plan;
   if (trace === null) return [];
   const first = `the first ${count(storedEvents ?? 0, 'event')}`;
-  const stored = `${first}; the seed gives the rest, and --out keeps all`;
+  const stored = `${first}; a replay regenerates the rest, and --out keeps all`;
   return [
     ...(storedEvents === undefined ? [] : [['Stored', stored] as const]),
     page === null ? ['View', `${call} view ${quoted(trace.path)}`] : ['Report', page],

@@ -18,7 +18,8 @@ export async function searchCommand(
   const tested = await withJunit(flags.junit, { file, name: 'search' }, io, async () => {
     const { plan, options } = await planSearch(file, flags, session);
     const { text: input, scenario } = plan.subject;
-    const place = placeOf(file, plan.seed, options.out, { ...options, input, scenario });
+    const asked = { ...options, input, scenario };
+    const place = { ...placeOf(file, plan.seed, options.out, asked), hasPage: flags.html };
     checkPlace(place, file);
     printSearchHead(plan, flags, session);
     const command = { target: plan, options, place, began, printsWitnesses: flags.json !== true };

@@ -45,7 +45,8 @@ async function checkModel(
   const { io } = session;
   const plan = await planModelCheck(file, flags, session);
   const { text: input, scenario } = plan.subject;
-  const place = placeOf(file, plan.seed, flags.out, { ...flags, input, scenario });
+  const asked = { ...flags, input, scenario };
+  const place = { ...placeOf(file, plan.seed, flags.out, asked), hasPage: flags.html };
   checkPlace(place, file);
   printSearchHead(plan, flags, session);
   const interruption = new Interruption(io, 'reporting the states explored so far');

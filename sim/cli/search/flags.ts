@@ -5,5 +5,7 @@ export interface SearchFlags extends GlobalOptions, TestFlags {
   readonly untilFail?: boolean;
   readonly strategy: string;
   readonly coverage?: boolean;
+  /** False with --no-html. */
+  readonly html: boolean;
   readonly json?: boolean;
 }

@@ -21,7 +21,7 @@ export function registerSearch(program: Command, io: Io): void {
     .addOption(
       testFlag(
         'runs',
-        'the number of runs (default: 20000); extra ones aim at what they leave untested',
+        'the number of runs (default: 20000); a few may be added to reach untested checks',
       ),
     )
     .addOption(testFlag('time'))
@@ -43,6 +43,7 @@ export function registerSearch(program: Command, io: Io): void {
       'show the runs of each strategy, and how often each rare situation was reached',
     )
     .addOption(testFlag('out'))
+    .option('--no-html', 'do not write an HTML report for a violation')
     .addOption(testFlag('regressions'))
     .addOption(testFlag('junit'))
     .option(...verboseOption)

@@ -1,7 +1,7 @@
 /** Answers good guesses at commands and flags, for which the nearest spelling is no help. */
 import type { Command } from 'commander';
 
-const LESSONS = 'to list the lessons, use the command view --lessons';
+const LESSONS = 'to list the lessons, use the command list lessons';
 const QUESTIONS = `a question is written as a scenario: see docs/schedules.md; ${LESSONS}`;
 
 /** The scenario keys that users try as flags, each with an example. */

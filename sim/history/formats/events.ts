@@ -1,9 +1,9 @@
 /** Converts the events of a log, in any notation, to a history in the types of vocabulary.ts. */
 import { withoutDrains } from './drains.ts';
 import { isKeyed, withKeys } from './keys.ts';
-import { areTransactions, guessModel, otherNames } from './models.ts';
+import { areTransactions, guessModel, otherNames, OWN_MODEL } from './models.ts';
 import { objectInterpreter } from './objects.ts';
-import { type LogEvent, pair } from './pairing.ts';
+import { type Interpret, type LogEvent, pair } from './pairing.ts';
 import { type FormatName, type Problem, type ReadHistory, unusable } from './problem.ts';
 import { transactionInterpreter } from './transactions.ts';
 import { objectOperations } from './object-operations.ts';
@@ -27,7 +27,7 @@ export function readEvents(
     problems.push({ line: 1, message: 'no operation found: expected {:process … :type … :f …}' });
   }
   if (problems.length > 0) return unusable(format, problems);
-  const hasKeys = isKeyed(clients);
+  const hasKeys = asked !== OWN_MODEL && isKeyed(clients);
   const events = hasKeys ? withKeys(clients, problems) : clients;
   const model = asked ?? (hasKeys ? guessKeyed(events) : guessModel(events));
   const object = model === null ? null : objectOf(model);
@@ -53,7 +53,7 @@ export function readEvents(
 function objectOf(model: string): string | null {
   const object = model === 'bank' ? 'accounts' : (otherNames[model] ?? model);
   const isKnown =
-    object in objectOperations || object === 'list-append' || object === 'rw-register';
+    object in objectOperations || ['list-append', 'rw-register', OWN_MODEL].includes(object);
   return isKnown ? object : null;
 }
 
@@ -62,12 +62,19 @@ function guessKeyed(events: readonly LogEvent[]): string | null {
   return guessModel(events.map((event) => ({ ...event, key: undefined })));
 }
 
+const asWritten: Interpret = ({ f, value = null, key }, completed) => {
+  const input = { type: f, value, ...(key !== undefined && { key }) };
+  if (completed?.type === 'ok') return { input, outcome: 'ok', output: completed.value ?? null };
+  return { input, outcome: completed?.type === 'fail' ? 'fail' : 'info' };
+};
+
 function historyOf(
   events: readonly LogEvent[],
   model: string,
   object: string,
   problems: Problem[],
 ): ReadHistory['history'] {
+  if (object === OWN_MODEL) return pair(events, asWritten, problems);
   const words = objectOperations[object];
   if (words === undefined) {
     const isOne = areTransactions(events);

@@ -4,13 +4,14 @@ import { readEtcdLog } from './etcd-log.ts';
 import { readEdn, readJepsenJson } from './jepsen.ts';
 import { operationStart, readJepsenLog } from './jepsen-log.ts';
 import { readJsonLines } from './json-lines.ts';
+import { OWN_MODEL } from './models.ts';
 import { type FormatName, type ReadHistory, unusable } from './problem.ts';
 import { formatHint } from './format-hints.ts';
 
 export { EdnError, firstEdn } from './edn.ts';
 export { readJsonLines, writeJsonLines } from './json-lines.ts';
 export { parseExactly } from './json.ts';
-export { otherNames, promises } from './models.ts';
+export { otherNames, OWN_MODEL, promises } from './models.ts';
 export { mostProblems, type FormatName, type ReadHistory } from './problem.ts';
 export { elementsOf } from './values.ts';
 
@@ -23,6 +24,7 @@ export const formats: Readonly<Record<FormatName, Reader>> = {
   'jepsen-json': readJepsenJson,
   'json-lines'(text, model) {
     const read = readJsonLines(text, model);
+    if (model === OWN_MODEL) return read;
     return { ...read, history: withMeanings(read.history, read.object) };
   },
 };

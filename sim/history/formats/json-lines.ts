@@ -2,7 +2,7 @@
 import { inLongForm, toJson, type History, type Operation, type Value } from '../index.ts';
 import { eachJson } from './json.ts';
 import { wrongOperation } from './own-schema.ts';
-import { guessModel, otherNames } from './models.ts';
+import { guessModel, otherNames, OWN_MODEL } from './models.ts';
 import type { LogEvent } from './pairing.ts';
 import { type Problem, type ReadHistory, isFull } from './problem.ts';
 
@@ -16,12 +16,13 @@ const withKeys: readonly string[] = ['map', 'append-string', 'counter', 'registe
 
 /** Reads a history and reports every line that is not an operation. */
 export function readJsonLines(text: string, asked?: string): ReadHistory {
+  const isOwn = asked === OWN_MODEL;
   const problems: Problem[] = [];
   const found: { readonly line: number; readonly operation: Operation }[] = [];
   eachJson(text, problems, (line, value) => {
     const wrong = whatIsWrong(value);
     problems.push(...wrong.map((message) => ({ line, message })));
-    if (wrong.length === 0) found.push({ line, operation: complete(value as Operation) });
+    if (wrong.length === 0) found.push({ line, operation: complete(value as Operation, isOwn) });
   });
   // Recorders may write lines in order of completion, or client by client.
   found.sort(({ operation: a }, { operation: b }) =>
@@ -44,22 +45,23 @@ export function readJsonLines(text: string, asked?: string): ReadHistory {
   }
   const object = model === 'bank' && !knowsOpening(history) ? 'accounts' : model;
   const known = object === null ? null : (otherNames[object] ?? object);
-  for (const { line, operation } of known === null || problems.length > 0 ? [] : found) {
+  for (const { line, operation } of known === null || isOwn || problems.length > 0 ? [] : found) {
     const wrong = isFull(problems) ? null : wrongOperation(known ?? '', operation);
     if (wrong !== null) problems.push({ line, message: wrong });
   }
   problems.sort((a, b) => a.line - b.line);
   const hasKeys = history.some(({ input }) => 'key' in (input as object));
-  const isKeyed = hasKeys && known !== null && !withKeys.includes(known);
+  const isKeyed = hasKeys && !isOwn && known !== null && !withKeys.includes(known);
   const rest = { isKeyed, isNullUnknown: false, quiescentAt: null, problems };
   return { format: 'json-lines', history, model, object: known, ...rest };
 }
 
 /** Fills in defaults. The time at which a client gave up does not bound when the effect happens. */
-function complete(operation: Operation): Operation {
+function complete(operation: Operation, isOwn: boolean): Operation {
   const { input, outcome, output, completedAt } = operation;
   if (outcome === 'info') return { ...operation, completedAt: null };
   if (outcome === 'fail') return { ...operation, completedAt: completedAt ?? null };
+  if (isOwn) return operation;
   const isId = (input as { readonly type?: unknown }).type === 'generate';
   if (isId) return { ...operation, input: { ...(input as object), id: output } };
   const answer = inLongForm(input as object, output);

@@ -2,6 +2,9 @@
 import type { LogEvent } from './pairing.ts';
 import { elementsOf, isNil, microOperations } from './values.ts';
 
+/** Stands for a user's model, which gets the operations as the file has them. */
+export const OWN_MODEL = 'own';
+
 /** Model names of Knossos, Jepsen and Maelstrom, and the object that each stands for. */
 export const otherNames: Readonly<Record<string, string>> = {
   'set-full': 'set',

@@ -3,6 +3,7 @@
 export { catalogue, invariants, mutants } from './catalogue.ts';
 export { faults } from './faults.ts';
 export { mutantScenario, scriptScenario, withheldFaults } from './mutant-scenarios.ts';
+export { loadModule } from './load-module.ts';
 export { lacksOf, TUNED_NEEDS } from './needs.ts';
 export { scenarioFiles } from './scenarios.ts';
 export { commandFilesIn, withServices } from './compose.ts';

@@ -39,6 +39,8 @@ export interface Place {
   readonly owner?: Owner | undefined;
   /** The run is not shrunk yet, or was interrupted. It replaces no finished failure. */
   readonly isUnfinished?: true;
+  /** Whether to write the HTML report. Default: true. */
+  readonly hasPage?: boolean;
 }
 
 /** With another value of one of these, a command tests something else. `input` is that of `-`. */

@@ -80,14 +80,13 @@ export function writeArtifacts(
   artifacts: Artifacts,
   place: Place,
   style: Style,
-  hasPage = true,
 ): ArtifactPaths | null {
   try {
     return saveTrace(
       toldBytes(artifacts),
       place,
       { hasScenario: artifacts.hasSchedule },
-      (trace) => writeBeside(trace, artifacts, style, hasPage),
+      (trace) => writeBeside(trace, artifacts, style, place.hasPage ?? true),
       (line) => style.io.note(line),
     );
   } catch (error) {

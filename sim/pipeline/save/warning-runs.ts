@@ -39,8 +39,6 @@ export interface WarningRun {
 interface Destination {
   readonly place: Place | null;
   readonly style: Style;
-  /** Whether to write the HTML report. Default: true. */
-  readonly hasPage?: boolean;
 }
 
 const HASH_DIGITS = 6;
@@ -119,12 +117,12 @@ export function warningPlace(place: Place, id: string): Place {
 export function saveWarning(
   kept: Recording | null,
   subject: Subject,
-  { place, style, hasPage }: Destination,
+  { place, style }: Destination,
 ): WarningRun | null {
   const violation = kept && violationOf(kept.trace);
   if (kept === null || !isWarningOf(subject, violation)) return null;
   const own = place && warningPlace(place, subject.scenario.stop_at_warning ?? '');
-  const paths = own && writeArtifacts(artifactsOf(kept, subject), own, style, hasPage);
+  const paths = own && writeArtifacts(artifactsOf(kept, subject), own, style);
   return { message: violation.message, paths };
 }
 
