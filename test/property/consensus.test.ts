@@ -23,16 +23,16 @@ const raftInvariants = [
 test.each([3, 4, 5])('Raft keeps its five invariants on %i nodes', async (nodes) => {
   const raft = subject({ protocol: 'raft', cluster_config: { nodes }, workload });
   // Without an id, `holds` checks all other invariants too, such as linearizability.
-  const isSafe = fc.property(
+  const isSafe = fc.asyncProperty(
     schedules(raft),
-    (run) => raftInvariants.every((id) => run.holds(id)) && run.holds(),
+    async (run) => raftInvariants.every((id) => run.holds(id)) && run.holds(),
   );
   await fc.assert(isSafe, { ...settings, numRuns: amount(100, 2000) });
 });
 
 test.each([3, 5])('Multi-Paxos is safe on %i nodes', async (nodes) => {
   const paxos = subject({ protocol: 'multi-paxos', cluster_config: { nodes }, workload });
-  const isSafe = fc.property(schedules(paxos), (run) => run.holds());
+  const isSafe = fc.asyncProperty(schedules(paxos), async (run) => run.holds());
   await fc.assert(isSafe, settings);
 });
 
@@ -43,6 +43,6 @@ test('PBFT is safe on four nodes, although its first primary is Byzantine', asyn
     network_assumptions: { byzantine: ['n1'] },
     workload,
   });
-  const isSafe = fc.property(schedules(pbft), (run) => run.holds());
+  const isSafe = fc.asyncProperty(schedules(pbft), async (run) => run.holds());
   await fc.assert(isSafe, settings);
 });

@@ -46,6 +46,7 @@ test.each([
   ['commit=31', 18],
   ['granted=true', 6],
   ['prev=33/1', 12],
+  ['prev=33', 12],
   ['heal', 1],
   ['kind:fault', 2],
   ['-kind:fault', 3552],

@@ -119,8 +119,8 @@ export function textPattern(text: string, { asWords = false } = {}): RegExp {
     .split(/\s*->\s*/)
     .map(wordsOf)
     .join('\\s*(?:->|→)\\s*');
-  // A number does not end at a point or a slash.
-  return new RegExp(asWords ? `(?<!\\w)${source}(?!\\w|[./]\\d)` : source, 'i');
+  // A number does not end at a decimal point. It does at a slash, as in `last=3001/1`.
+  return new RegExp(asWords ? `(?<!\\w)${source}(?!\\w|\\.\\d)` : source, 'i');
 }
 
 /** Restricts a query to a range of steps. */
