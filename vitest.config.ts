@@ -38,8 +38,8 @@ const common = {
   isolate: false,
   server: { deps: { external: [sources] } },
   execArgv: ['--import', new URL('scripts/sources/register.mjs', import.meta.url).href, ...v8],
-  // Progress depends on the wall clock, and tests compare standard error.
-  env: { SCHISM_PROGRESS: '0' },
+  // Progress and the workers of a property depend on the wall clock.
+  env: { SCHISM_PROGRESS: '0', SCHISM_PROPERTY_JOBS: '1' },
 };
 
 export const unitTests = (name: string, include: string[], tags: string, more: object = {}) => ({

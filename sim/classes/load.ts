@@ -25,6 +25,8 @@ interface LoadedClass extends Checks {
   readonly searchRequests: (options: object, nodes: readonly NodeId[]) => SearchRequest[];
   /** What a node observes at its start. A field may still be undefined. */
   readonly seen: Readonly<Record<string, unknown>>;
+  /** Whether its files are still as they were when it was loaded. */
+  isCurrent(): boolean;
 }
 
 export type LoadClass = (request: ClassRequest) => LoadedClass;
@@ -69,6 +71,7 @@ export function loadClass({ name, path, nodes, options }: ClassRequest): LoadedC
     searchRequests,
     protocol: coverage.watch(erase(protocol)),
     exported,
+    isCurrent: () => code.isCurrent(),
     seen: {
       ...Object.fromEntries(probed.emptyFields.map((name) => [name, undefined])),
       ...probed.seen,

@@ -17,7 +17,7 @@ export { Deadline } from './deadline.ts';
 export { countingCheck, timeLimitOf } from './time-limit.ts';
 export { recordFailure, replayRecorded } from './save/record.ts';
 export { withTimeline } from './save/as-scenario.ts';
-export { drawRunSeed, integerSeed } from './find/run-seeds.ts';
+export { drawRunSeed, runSeedsFrom, integerSeed } from './find/run-seeds.ts';
 export {
   checkPlace,
   describe,

@@ -320,6 +320,9 @@ function exitIfMistake(error: unknown): never {
   process.exit(2);
 }
 
+// Benchmarks count the events and the time of one thread.
+process.env['SCHISM_PROPERTY_JOBS'] = '1';
+
 const usual = Object.keys(benches).filter((name) => benches[name]?.onRequest !== true);
 const results: Record<string, Result> = {};
 for (const name of positionals.length > 0 ? positionals : usual) {

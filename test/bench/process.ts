@@ -17,6 +17,7 @@ export function costOf(
   args: readonly string[],
   codes: readonly number[] = [0],
   cwd?: string,
+  env: NodeJS.ProcessEnv = {},
 ): Cost {
   const meter = join(import.meta.dirname, 'meter.cjs');
   const since = performance.now();
@@ -25,7 +26,7 @@ export function costOf(
     stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
     maxBuffer: Infinity,
     // Reading certificates would triple the start-up cost and make every ratio look better.
-    env: { ...process.env, NODE_EXTRA_CA_CERTS: undefined },
+    env: { ...process.env, NODE_EXTRA_CA_CERTS: undefined, ...env },
   });
   const wallMs = performance.now() - since;
   const [, out = '', err, usage = ''] = output.map(String);

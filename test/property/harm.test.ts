@@ -5,7 +5,7 @@ import { reportingTo, schedules, subject } from 'schism/property';
 import { Evidence } from '../../sim/frontends/property/evidence.ts';
 import { followThrough, HarmSearch, search } from '../../sim/pipeline/index.ts';
 import { mutatedRaft } from '../../protocols/raft/mutants/index.ts';
-import { timed, World, warningIdsIn } from '../../sim/engine/index.ts';
+import { warningIdsIn } from '../../sim/engine/index.ts';
 import type { Subject } from '../../sim/load/run/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
@@ -84,9 +84,9 @@ test('a seed that has led to harm does so again after the budget is spent', () =
   const failing = { violation: {}, caught: () => null };
   const harms = new HarmSearch(cause, { strategyOf: () => null, play: () => failing } as never);
   const evidence = new Evidence({ subject: cause, requireAllRuns: false });
-  const ended = { violation: null, world: new World(cause.prepare('1').world, timed) };
+  const ended = { violation: null };
   const isFollowed = (runSeed: number) =>
-    harms.after({ ended, runSeed } as never, evidence).next().done !== true;
+    harms.after({ ended, warnings: [], runSeed } as never, evidence).next().done !== true;
   const first = Array.from({ length: 20 }, (_, runSeed) => isFollowed(runSeed));
   expect([first[0], first[19]]).toEqual([true, false]);
   expect([isFollowed(0), isFollowed(19)]).toEqual([true, false]);

@@ -256,7 +256,7 @@ export const layers: readonly Layer[] = [
     folder: 'sim/frontends/property',
     may: [
       ...sim('pipeline report shrink search run registry trace scenario faults history engine io'),
-      ...sim('loop play steps progress evidence reasons classes package'),
+      ...sim('loop play steps progress evidence reasons classes node threads package'),
       'invariants',
     ],
     packages: ['fast-check', 'vitest'],

@@ -1,6 +1,6 @@
 /** What the runs of a property have tested. No generated value depends on its content. */
-import { warningIdsIn, type Violation, type World } from '../../engine/index.ts';
-import { tallyRun, type Tally } from '../../evidence/index.ts';
+import { warningIdsIn, workOf, type Violation, type World } from '../../engine/index.ts';
+import { addTally, tallyRun, type Tally } from '../../evidence/index.ts';
 import { perSubject, type Subject } from '../../load/run/index.ts';
 import { messagesOf, type Reason } from '../../reasons/index.ts';
 import { joinedVerdict, withOptions } from '../../pipeline/index.ts';
@@ -54,6 +54,14 @@ interface RepeatableRun {
   record(changed: Subject): Recording | null;
 }
 
+/** All that evidence takes from the world of a run. */
+export interface Counts {
+  readonly tally: Tally;
+  /** The ids of its warnings. */
+  readonly warnings: readonly string[];
+  readonly work: number;
+}
+
 const strictVariant = perSubject((subject: Subject) => withOptions(subject, { strict: true }));
 
 /** The evidence of consecutive values of one arbitrary. */
@@ -72,10 +80,10 @@ export class Evidence {
   readonly gaps = new Map<string, Reason>();
   /** By the id of a warning, the first run that had it. */
   readonly warnedIn = new Map<string, RepeatableRun>();
-  /** Called with each run that is added. */
-  onRun: ((world: World) => void) | undefined;
+  /** Called with the work of each run that is added. */
+  onRun: ((work: number) => void) | undefined;
   /** The plugin makes the test strict, whatever the arbitrary's options are. */
-  private readonly strict: boolean;
+  readonly strict: boolean;
   /** The uses that may still hold their value. */
   private holding: Use[] = [];
 
@@ -102,9 +110,18 @@ export class Evidence {
   }
 
   addRun(run: RepeatableRun, world: World): void {
-    this.onRun?.(world);
-    tallyRun(this.asJudged(run.subject), world, this.tally);
-    for (const id of warningIdsIn(world)) if (!this.warnedIn.has(id)) this.warnedIn.set(id, run);
+    this.addCounts(run, this.countsOf(run.subject, world));
+  }
+
+  countsOf(subject: Subject, world: World): Counts {
+    const tally = tallyRun(this.asJudged(subject), world);
+    return { tally, warnings: warningIdsIn(world), work: workOf(world) };
+  }
+
+  addCounts(run: RepeatableRun, { tally, warnings, work }: Counts): void {
+    this.onRun?.(work);
+    addTally(this.tally, tally);
+    for (const id of warnings) if (!this.warnedIn.has(id)) this.warnedIn.set(id, run);
   }
 
   /** It warns at once, because no verdict follows a counterexample or `fc.check`. */

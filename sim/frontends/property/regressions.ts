@@ -1,6 +1,5 @@
 /** The option `regressions` of the arbitraries. */
 import type * as fc from 'fast-check';
-import { workOf } from '../../engine/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { Regressions } from '../../pipeline/index.ts';
 import type { Failure } from '../../play/index.ts';
@@ -69,9 +68,9 @@ export class KeptFailures<T extends Run> {
 
   /** Makes the nearby runs that the values so far have paid for. Returns whether one fails. */
   private triesNear(evidence: Evidence): boolean {
-    evidence.onRun = (world) => {
+    evidence.onRun = (work) => {
       this.cost.runs++;
-      this.cost.work += workOf(world);
+      this.cost.work += work;
     };
     const found = this.folder.tryNearNow(this.cost);
     this.foundAgain = [...this.foundAgain, ...found];

@@ -18,6 +18,7 @@ import { keepRegression, KeptFailures } from './regressions.ts';
 import { Schedule, scheduleOf } from './schedule.ts';
 import { candidatesOf, type Context } from './candidates.ts';
 import { noteRunningTest, ShrinkLimits } from './shrink-limits.ts';
+import { RunsAhead } from './runs-ahead.ts';
 import { SeededRuns } from './seeded-runs.ts';
 
 /** How `schedules` generates and checks its runs. */
@@ -51,6 +52,7 @@ export function schedules(subject: Subject, options: SchedulesOptions = {}): Sch
 export class ScheduleArbitrary extends fc.Arbitrary<Schedule> {
   private readonly source: Source;
   private readonly runs: SeededRuns;
+  private readonly ahead: RunsAhead;
   private readonly batch: number;
   /** The test limits its runs in a way that its scenario does not state. */
   private readonly hasOwnScope: boolean;
@@ -67,6 +69,7 @@ export class ScheduleArbitrary extends fc.Arbitrary<Schedule> {
       extra: () => ({ search: this.runs.search, isWithoutFaults: false }),
     };
     this.batch = options.batch ?? 1;
+    this.ahead = new RunsAhead(subject, test, options, this.batch);
     this.hasOwnScope = Object.keys(options.scope ?? {}).length > 0;
     if (shared.regressions !== undefined) {
       this.kept = new KeptFailures(shared.regressions, test, (failure) => {
@@ -80,9 +83,10 @@ export class ScheduleArbitrary extends fc.Arbitrary<Schedule> {
     noteRunningTest(mrng);
     const evidence = evidenceFor(this.source, mrng, bias);
     const kept = this.kept?.runsFor(mrng, bias, evidence) ?? [];
+    const play = this.ahead.beginValue(mrng, evidence);
     const seeds = [drawRunSeed(mrng)];
     while (seeds.length < this.batch) seeds.push(drawRunSeed(mrng));
-    const value = firstFailing(kept, this.runs.of(seeds, evidence));
+    const value = firstFailing(kept, this.runs.of(seeds, evidence, play));
     this.kept?.own(value);
     const batch = this.hasOwnScope ? null : this.batch;
     noteGenerated(value, { test: this.source.subject, batch, evidence });
@@ -105,6 +109,7 @@ export class ScheduleArbitrary extends fc.Arbitrary<Schedule> {
    */
   shrink(value: Schedule, context?: unknown): Shrinks<Schedule> {
     forgetEvidence(this.source);
+    this.ahead.stop();
     if ((context as Context) === 'shrunk') return fc.Stream.nil();
     return fc.stream(candidatesOf(value)).map((candidate) => {
       this.kept?.own(candidate.value);

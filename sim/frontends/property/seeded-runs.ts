@@ -1,5 +1,5 @@
 /** Makes the runs of a search from their seeds alone, as schedules. */
-import { timed } from '../../engine/index.ts';
+import { timed, type World } from '../../engine/index.ts';
 import { perSubject, type Subject } from '../../load/run/index.ts';
 import {
   assertListed,
@@ -14,16 +14,32 @@ import {
 import { begin, Notes, type Recording } from '../../play/index.ts';
 import { shrinkWarningNow } from '../../shrink/index.ts';
 import { Runner, SHARED_SEED, strategyOf } from '../../search/index.ts';
-import type { Portfolio, Scope, Search, SearchStrategy } from '../../search/index.ts';
+import type { Played, Portfolio, Scope, Search, SearchStrategy } from '../../search/index.ts';
 import { UsageError } from '../../support/io/index.ts';
-import { Evidence } from './evidence.ts';
+import { Evidence, type Counts } from './evidence.ts';
 import { belongingTo, runContextOf } from './holds.ts';
 import { Schedule, type Ended } from './schedule.ts';
 
-interface SearchChoice {
+export interface SearchChoice {
   readonly strategy?: string;
   readonly portfolio?: Portfolio;
   readonly scope?: Partial<Scope>;
+}
+
+/** A run that has ended, and that no evidence has yet. */
+export interface Counted extends Pick<Played, 'world' | 'violation' | 'worldSeed' | 'timeline'> {
+  readonly counts: Counts;
+}
+
+/** Gets the run with this seed from a worker, or else from `playHere`. */
+export type Play = (runSeed: number, playHere: () => Counted) => Counted;
+
+/** What determines a run. */
+interface Start {
+  /** Before the tuning for the run's seed. */
+  readonly subject: Subject;
+  readonly strategy: SearchStrategy;
+  readonly runSeed: number;
 }
 
 export class SeededRuns {
@@ -52,17 +68,31 @@ export class SeededRuns {
     });
   }
 
-  *of(runSeeds: readonly number[], evidence: Evidence): Generator<Schedule, void> {
+  *of(runSeeds: readonly number[], evidence: Evidence, play: Play): Generator<Schedule, void> {
     let followed: SeededRun | null = null;
     for (const runSeed of runSeeds) {
-      const strategy = strategyOf(this.search.portfolio, runSeed);
-      const schedule = this.play(this.test, strategy, runSeed, evidence);
+      const start = this.startOf(runSeed);
+      const counted = play(runSeed, () => this.count(start, evidence));
+      const schedule = this.scheduleOf(start, counted, evidence);
       if (followed === null || schedule.violation !== null)
-        followed = { ended: schedule, strategy, runSeed };
+        followed = { ...start, ended: schedule, warnings: counted.counts.warnings };
       yield schedule;
     }
     // These come late, so that the budget cannot change which of the other runs fails first.
     if (followed !== null && this.harms !== null) yield* this.harms.after(followed, evidence);
+  }
+
+  startOf(runSeed: number): Start {
+    return { subject: this.test, strategy: strategyOf(this.search.portfolio, runSeed), runSeed };
+  }
+
+  /** Makes a run, and counts it as `evidence` would. It does not change that. */
+  count({ subject, strategy, runSeed }: Start, evidence: Evidence): Counted {
+    const { violation, world, worldSeed, timeline } = this.runnerOf(subject).run(strategy, runSeed);
+    assertListed(violation, world.config, this.search.scope.checksProgress);
+    const counts = evidence.countsOf(subject, world);
+    counts.tally.searched = 1;
+    return { violation, world, worldSeed, counts, ...(timeline && { timeline }) };
   }
 
   private player(): Player<Schedule> {
@@ -70,31 +100,29 @@ export class SeededRuns {
     return {
       strategyOf: (runSeed) => strategyOf(this.search.portfolio, runSeed),
       play: (subject, strategy, runSeed) =>
-        this.play(subject, strategy, runSeed, new Evidence(source)),
+        this.play({ subject, strategy, runSeed }, new Evidence(source)),
     };
   }
 
-  private play(
-    untuned: Subject,
-    strategy: SearchStrategy,
-    runSeed: number,
-    evidence: Evidence,
-  ): Schedule {
-    const runner = this.runnerOf(untuned);
-    const played = runner.run(strategy, runSeed);
-    const { violation, world, worldSeed, timeline } = played;
-    assertListed(violation, world.config, this.search.scope.checksProgress);
+  private play(start: Start, evidence: Evidence): Schedule {
+    return this.scheduleOf(start, this.count(start, evidence), evidence);
+  }
+
+  /** Adds the run to the evidence. */
+  private scheduleOf(start: Start, counted: Counted, evidence: Evidence): Schedule {
+    const { subject: untuned, strategy, runSeed } = start;
+    const { violation, worldSeed, timeline, counts } = counted;
     const record = (changed: Subject): Recording | null => {
-      const failure = this.play(changed, strategy, runSeed, new Evidence(evidence.source)).caught();
+      const again = this.play({ ...start, subject: changed }, new Evidence(evidence.source));
+      const failure = again.caught();
       return failure && recordFailure(shrinkWarningNow(failure));
     };
-    evidence.addRun({ subject: untuned, seed: String(runSeed), record }, world);
-    evidence.tally.searched = (evidence.tally.searched ?? 0) + 1;
-    const subject = subjectOfRun(untuned, played);
+    evidence.addCounts({ subject: untuned, seed: String(runSeed), record }, counts);
+    const subject = subjectOfRun(untuned, counted);
     const tell: Ended['tell'] = () => {
       const before = begin(subject, worldSeed, timed, timeline);
       const notes = new Notes();
-      runner.run(strategy, runSeed, (fresh) => notes.watch(fresh));
+      this.runnerOf(untuned).run(strategy, runSeed, (fresh) => notes.watch(fresh));
       return {
         steps: [...before.steps, ...notes.steps],
         labels: [...before.labels, ...notes.labels],
@@ -102,13 +130,21 @@ export class SeededRuns {
         ...(timeline && { timeline }),
       };
     };
-    const schedule = new Schedule(subject, worldSeed, { outcome: { world, violation, tell } });
+    const outcome = {
+      // Reading it may repeat the run of a worker.
+      get world(): World {
+        return counted.world;
+      },
+      violation,
+      tell,
+    };
+    const schedule = new Schedule(subject, worldSeed, { outcome });
     const runContext = runContextOf(schedule);
     runContext.evidence = evidence;
     // The recorded steps end at the violation. Only the strategy knows how the run goes on.
     runContext.repeat = (change) => {
       const changed = change(untuned);
-      return changed && this.play(changed, strategy, runSeed, evidence);
+      return changed && this.play({ ...start, subject: changed }, evidence);
     };
     return belongingTo(this.test, schedule);
   }

@@ -2,7 +2,7 @@
  * Follows a wrong step to its harm, for searches and properties. The further runs depend only on
  * the seed of the run with the step.
  */
-import { stepsAside, warningIdsIn, type Violation, type World } from '../../engine/index.ts';
+import { stepsAside, type Violation } from '../../engine/index.ts';
 import { perSubject, tryChanged, type Subject } from '../../load/run/index.ts';
 import { checksOnlyListed, nodeKindOf, setting } from '../../scenario/index.ts';
 import { Rng, type SearchStrategy } from '../../search/index.ts';
@@ -12,7 +12,6 @@ import { onDemandWarningsIn, passableIn, pastWarnings } from './early-warnings.t
 
 export interface EndedRun {
   readonly violation: Violation | null;
-  readonly world: World;
   caught(): Failure | null;
 }
 
@@ -25,6 +24,8 @@ export interface Player<Run extends EndedRun> {
 
 export interface SeededRun {
   readonly ended: EndedRun;
+  /** The ids of its warnings. */
+  readonly warnings: readonly string[];
   readonly strategy: SearchStrategy;
   readonly runSeed: number;
 }
@@ -108,17 +109,17 @@ export class HarmSearch<Run extends EndedRun> {
     const { test, player } = this;
     // A right program gets these warnings if it reports late, and its runs are slow.
     if (nodeKindOf(test).runsPrograms) return null;
-    const stopping = this.stoppingFor(run.ended.world);
+    const stopping = this.stoppingFor(run.warnings);
     if (stopping === null) return null;
     const stopped = player.play(stopping, run.strategy, run.runSeed);
     spent.misses = stopped.violation === null ? spent.misses + 1 : 0;
     return stopped.violation === null ? null : stopped;
   }
 
-  /** The subject in which the run that ended in `world` would stop at a wrong step. */
-  private stoppingFor(world: World): Subject | null {
+  /** The subject in which a run with these warnings would stop at a wrong step. */
+  private stoppingFor(warnings: readonly string[]): Subject | null {
     const { test, aimedBy } = this;
-    const warning = warningIdsIn(world).find((id) => UNPROVEN_STEPS.has(id));
+    const warning = warnings.find((id) => UNPROVEN_STEPS.has(id));
     if (warning !== undefined) return stoppingAt(test, warning);
     return aimedBy === undefined ? checkingSteps(test) : stoppingAt(aimedBy, LOST_VOTE);
   }

@@ -4,7 +4,7 @@
  * and on the command line.
  */
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
-import { xorshift128plus } from 'pure-rand/generator/xorshift128plus';
+import { xorshift128plus, xorshift128plusFromState } from 'pure-rand/generator/xorshift128plus';
 import { finish, mix, mixString } from '../../engine/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { nodeKindOf, searchedModelOf } from '../../scenario/index.ts';
@@ -96,11 +96,23 @@ function addedOutage({ subject, seed }: Seeded): { run: number; seed: number } |
   return { run, seed: next };
 }
 
-/** The first values of a property with this seed. fast-check jumps ahead for each value. */
+/** The first values of a property with this seed. */
 function seedsOfBlock(seed: number): number[] {
   const generator = xorshift128plus(seed);
-  return Array.from({ length: BLOCK }, () => {
+  generator.jump();
+  return runSeedsFrom(generator.getState(), 1).take(BLOCK).toArray();
+}
+
+/**
+ * The seeds of the value whose generator has this state, and of all later values. Each value draws
+ * `batch` of them. fast-check jumps ahead for each value.
+ */
+export function* runSeedsFrom(state: readonly number[], batch: number): Generator<number, never> {
+  const generator = xorshift128plusFromState(state);
+  for (;;) {
+    const own = generator.clone();
+    const random = { nextInt: (least: number, most: number) => uniformInt(own, least, most) };
+    for (let drawn = 0; drawn < batch; drawn++) yield drawRunSeed(random);
     generator.jump();
-    return drawRunSeed({ nextInt: (least, most) => uniformInt(generator.clone(), least, most) });
-  });
+  }
 }

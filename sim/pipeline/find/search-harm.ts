@@ -1,5 +1,5 @@
 /** Connects a search to `HarmSearch`: it plays the further runs, and records one that fails. */
-import { unlessKnown } from '../../engine/index.ts';
+import { unlessKnown, warningIdsIn } from '../../engine/index.ts';
 import { perSubject, type Subject } from '../../load/run/index.ts';
 import { defaultPortfolio, recordRun, Rng, Runner } from '../../search/index.ts';
 import type { Found, IsWanted, Search, SearchStrategy } from '../../search/index.ts';
@@ -36,7 +36,6 @@ class SearchPlayer implements Player<FurtherRun> {
       violation && recordRun(runner, { run, runSeed, strategy, played }, violation);
     return {
       violation,
-      world: played.world,
       foundIn,
       caught() {
         const found = foundIn(0);
@@ -59,8 +58,9 @@ export function withAttacks(target: Target, search: Search, aimedBy?: Subject): 
     afterPass({ run, runSeed, strategy, played: { world } }) {
       if (run >= ATTACKED_RUNS) return null;
       const before = player.events;
-      const ended = { violation: null, world, caught: () => null };
-      const [harm] = harms.after({ ended, strategy, runSeed }, search);
+      const ended = { violation: null, caught: () => null };
+      const warnings = warningIdsIn(world);
+      const [harm] = harms.after({ ended, warnings, strategy, runSeed }, search);
       const found = harm?.foundIn(run) ?? null;
       return { events: player.events - before, found: found && { ...found, isAimed: true } };
     },

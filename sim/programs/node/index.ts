@@ -8,7 +8,13 @@ export { resultCache, type ResultCache } from './code/results.ts';
 export { rulesModule, asExpression } from './code/rules-module.ts';
 export { contentOf, distinctEntries, errorFields, expectContentInFields } from './content.ts';
 export { UncopyableError } from './content.ts';
-export { Coverage, noteInputKind, withoutCoverage, type Instrumented } from './coverage/index.ts';
+export {
+  Coverage,
+  lcovFolder,
+  noteInputKind,
+  withoutCoverage,
+  type Instrumented,
+} from './coverage/index.ts';
 export { placeOfLoop, takeStepsInTime } from './endless.ts';
 export { HeapWatch } from './heap.ts';
 export { findHoldings, type Holdings } from './held/index.ts';

@@ -11,10 +11,13 @@ const TEST_RUNNERS = ['VITEST', 'JEST_WORKER_ID', 'NODE_TEST_CONTEXT', 'MOCHA_WO
 /** One thread per core, limited by memory. Only one inside a test runner, which has its own. */
 export function defaultJobs(env: NodeJS.ProcessEnv = process.env): Jobs {
   const isTest = env['NODE_ENV'] === 'test' || TEST_RUNNERS.some((name) => env[name] !== undefined);
+  return { threads: isTest ? 1 : threadsOfMachine(), isLazy: true };
+}
+
+export function threadsOfMachine(): number {
   const { availableParallelism, totalmem } = process.getBuiltinModule('node:os');
   const memory = Math.min(totalmem(), process.constrainedMemory() || Infinity);
-  const limits = [availableParallelism(), memory / BYTES_PER_THREAD];
-  return { threads: isTest ? 1 : Math.ceil(Math.min(MOST_JOBS, ...limits)), isLazy: true };
+  return Math.ceil(Math.min(MOST_JOBS, availableParallelism(), memory / BYTES_PER_THREAD));
 }
 
 /** This thread's processor time. */

@@ -1,5 +1,5 @@
 /** The worker threads of one task. */
-import type { Worker } from 'node:worker_threads';
+import type { Worker, WorkerOptions } from 'node:worker_threads';
 import { entryFile } from '../package/index.ts';
 import type { Reply, Task, WorkerData } from './task.ts';
 
@@ -38,12 +38,8 @@ export class Pool<Input, Result> {
 
   /** Starts a worker. `reserved`: a part from `take` with which it begins. */
   start(reserved: number | null): void {
-    // Loaded lazily, because short tasks do not need it.
-    const threads = process.getBuiltinModule('node:worker_threads');
     const workerData: WorkerData = { ...this.data, taken: sharedNumber(reserved ?? -1) };
-    const entry =
-      entryFile('sim/support/threads/worker.ts') ?? new URL('boot.mjs', import.meta.url);
-    const worker = new threads.Worker(entry, { workerData });
+    const worker = startWorker({ workerData });
     this.workers.push(worker);
     const { onReply, onDeath } = this.listener;
     let answered = -1;
@@ -68,6 +64,14 @@ export class Pool<Input, Result> {
   }
 }
 
-function sharedNumber(value: number): Int32Array {
+/** Without `workerData`, the worker waits for orders. */
+export function startWorker(options: WorkerOptions): Worker {
+  // Loaded lazily, because short tasks do not need it.
+  const threads = process.getBuiltinModule('node:worker_threads');
+  const entry = entryFile('sim/support/threads/worker.ts') ?? new URL('boot.mjs', import.meta.url);
+  return new threads.Worker(entry, options);
+}
+
+export function sharedNumber(value: number): Int32Array {
   return new Int32Array(new SharedArrayBuffer(4)).fill(value);
 }

@@ -1,4 +1,5 @@
 /** The interface of a task, and the messages between its threads. */
+import type { MessagePort } from 'node:worker_threads';
 
 /** Input and results are copied between threads: plain data, maps, sets and shared memory. */
 export interface Task<Input, Result> {
@@ -24,6 +25,24 @@ export interface WorkerData {
   /** One number for this worker: the part that it has taken last, or -1. */
   readonly taken: Int32Array;
 }
+
+/** Asks a worker to perform parts ahead of the main thread. All workers share the arrays. */
+export interface Order {
+  readonly module: string;
+  readonly input: unknown;
+  /** The part that the main thread has reached, or `CLOSED`. */
+  readonly position: Int32Array;
+  /** The part after the last one that a worker has taken. */
+  readonly next: Int32Array;
+  /** How many workers may work. The others wait. */
+  readonly active: Int32Array;
+  /** The number of this worker, from 0. */
+  readonly rank: number;
+  /** For its replies. */
+  readonly port: MessagePort;
+}
+
+export const CLOSED = -1;
 
 /** A part that threw has no result. */
 export type Reply<Result> =

@@ -6,6 +6,8 @@ import type { Verdict } from '../../../sim/pipeline/index.ts';
 import type { Job, Runs, Tally } from './job.ts';
 
 export function searcherOf({ subjects, values }: Job, tally: Tally): (seed: number) => Runs[] {
+  // The events of a worker would not be counted.
+  process.env['SCHISM_PROPERTY_JOBS'] = '1';
   countEvents(tally);
   const clusters = subjects.map((keys) => subject(keys));
   return (seed) => clusters.map((cluster) => runsOf(cluster, { seed, numRuns: values }, tally));

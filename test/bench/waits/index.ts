@@ -59,7 +59,9 @@ function timeRow(job: Job, { here, there }: Sides, count: number): Row {
 }
 
 function secondsOf({ args, inRealTime, code = 0 }: Job, folder: string): number {
-  const { wallMs, cpuMs } = costOf(args, [code], folder);
+  // In real time, a property may use idle cores, as it does for users.
+  const env = inRealTime ? { SCHISM_PROPERTY_JOBS: undefined } : {};
+  const { wallMs, cpuMs } = costOf(args, [code], folder, env);
   return (inRealTime ? wallMs : cpuMs) / 1000;
 }
 

@@ -81,6 +81,22 @@ export const JOBS: readonly Job[] = [
     pairs: 3,
   },
   {
+    name: 'long-class',
+    what: 'a property of 2,000 values of a class, in real time',
+    args: ['long-property.mjs', './consensus/node.ts', '2000'],
+    goal: 2.7,
+    inRealTime: true,
+    pairs: 1,
+  },
+  {
+    name: 'long-raft',
+    what: 'a property of 10,000 values of the built-in Raft, in real time',
+    args: ['long-property.mjs', 'raft', '10000'],
+    goal: 1.4,
+    inRealTime: true,
+    pairs: 1,
+  },
+  {
     name: 'first',
     what: "the README's first command",
     args: [SCHISM, 'split-brain.yaml'],
@@ -128,7 +144,7 @@ export function writeProject(folder: string, checkout: string): void {
   writeFileSync(join(folder, '.env'), 'REDIS_URL=redis://localhost:6379');
   cpSync('test/examples/consensus', join(folder, 'consensus'), { recursive: true });
   cpSync('scenarios/split-brain.yaml', join(folder, 'split-brain.yaml'));
-  for (const name of ['property.mjs', 'scenarios.mjs', 'service.cjs'])
+  for (const name of ['property.mjs', 'long-property.mjs', 'scenarios.mjs', 'service.cjs'])
     cpSync(join(import.meta.dirname, name), join(folder, name));
   const write = (name: string, protocol: string, nodes: number, more: object = {}): void => {
     const scenario = { protocol, cluster_config: { nodes }, workload: { clients: 2 }, seed: 1 };

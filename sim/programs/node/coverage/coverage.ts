@@ -54,7 +54,8 @@ export class Coverage {
 
   /**
    * Says of each handler, function and guard whether it has run so far. A run takes steps from the
-   * cache of earlier runs, so a list for that run alone would lack some. Also updates lcov.
+   * cache of earlier runs, so a list for that run alone would lack some. The result is the
+   * same array until more is known or reached. Also updates lcov.
    */
   private afterRun(): readonly RunFact[] {
     const { codes, reached, testFiles } = this;
