@@ -13,10 +13,7 @@ export function replicationPromises(
   const mayLoseWrites = nodes > 2 && (!awaitsBackups || mayFallBack);
   return {
     ...((mayLoseWrites || options.reads !== 'log') && { consistency: 'nothing' }),
-    atRisk: [
-      ...(mayLoseWrites ? ['replication/acknowledged-survives'] : []),
-      ...(mayFallBack ? ['replication/visible-is-stored'] : []),
-    ],
+    atRisk: mayLoseWrites ? ['replication/acknowledged-survives'] : [],
     idle:
       nodes === 1
         ? ['replication/same-log', 'replication/counted-is-stored', 'replication/bounded-resends']

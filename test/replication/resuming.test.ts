@@ -32,7 +32,6 @@ for (const [name, nodes, options] of [
         arrivals: { kind: 'fixed-rate', per_second: 400 },
       },
       invariants: [SURVIVES, RESUMES],
-      skip: ['replication/visible-is-stored'],
       duration: '2500ms',
       faults: [
         { at: '100ms', isolate: 'n1', for: '200ms' },

@@ -5,7 +5,7 @@ import type { ReplicationOptions } from '../options.ts';
 import type { ReplicationState } from '../state.ts';
 import { disksPromised, stateOf } from './cluster.ts';
 
-/** It is no addition to the defaults, because a fallback itself violates `visible-is-stored`. */
+/** It is on by default only with `fallback_ms`. */
 export const resumesWaiting: Invariant = {
   id: 'replication/resumes-waiting',
   title: 'after a fallback, a primary waits for its backups again once they keep up',

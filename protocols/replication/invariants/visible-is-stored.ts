@@ -1,6 +1,10 @@
-/** A write that becomes visible is on as many disks as the acknowledgement mode promises. */
+/**
+ * A write that becomes visible is on as many disks as the acknowledgement mode promises. During a
+ * fallback that `fallback_ms` allows, that is one.
+ */
 import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
 import { describeAt, isSameEntry, nodeIdOf } from '../../../invariants/index.ts';
+import type { ReplicationOptions } from '../options.ts';
 import { disksPromised, durableLog, stateOf } from './cluster.ts';
 
 export const visibleIsStored: Invariant = {
@@ -34,13 +38,14 @@ class VisibleIsStored implements Monitor {
     this.seen.set(node, { epoch, upTo });
     // Entries that it applied as a backup were acknowledged by another primary.
     if (before?.epoch !== epoch) return null;
+    const { fallbackMs } = world.options as ReplicationOptions;
+    const wanted = fallbackMs !== null && state.isAlone ? 1 : disksPromised(world);
     for (let index = before.upTo + 1; index <= upTo; index++) {
       this.isVacuous = false;
       const entry = log.at(index);
       const holders = world.nodeIds.filter((_, other) =>
         isSameEntry(durableLog(world, other)?.at(index), entry),
       );
-      const wanted = disksPromised(world);
       if (holders.length >= wanted) continue;
       const name = nodeIdOf(world, node);
       const on = holders.length === 0 ? 'no disk' : `the disks of ${holders.join(', ')} only`;
