@@ -5,7 +5,7 @@ import type { RaftSuspicion, RunFact, Warning, WarningSource } from '../../sim/e
 import type { World, WorldView } from '../../sim/engine/index.ts';
 import { Log } from '../../protocols/common/index.ts';
 import { hooksOf, type Hooks } from '../hooks.ts';
-import { nodeIdOf } from '../nodes.ts';
+import { hasLostSyncedData, nodeIdOf } from '../nodes.ts';
 import { raftProperties } from './figure3.ts';
 import { commandOf, type ServerObservation } from './observation.ts';
 import { checkChange, hookNames, isSameData, NONE } from './server.ts';
@@ -217,7 +217,8 @@ class Observed implements Monitor, WarningSource {
     const state = copyOf(observation, before, incarnation, name);
     this.copies[node] = state;
     const lastTerm = this.terms[node] ?? 0;
-    if (before === UNSEEN && state.currentTerm < lastTerm) {
+    const hasLostTerm = before === UNSEEN && state.currentTerm < lastTerm;
+    if (hasLostTerm && !hasLostSyncedData((world as World).struck, name)) {
       const message = `${name} was in term ${lastTerm}, and came back in term ${state.currentTerm}`;
       const facts = [{ text: message, node: name, event: world.eventIndex }];
       this.lostTerm ??= { id: 'raft-term-lost', message, facts };

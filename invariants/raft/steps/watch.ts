@@ -1,5 +1,7 @@
 /** Shows the reports of one cluster to the early warnings, and collects what they only suspect. */
 import type { Finding, Invariant, Warning, RaftSuspicion } from '../../../sim/engine/index.ts';
+import type { World } from '../../../sim/engine/index.ts';
+import { hasLostSyncedData } from '../../nodes.ts';
 import { commitOnMajority } from './commit-majority.ts';
 import { commitInOwnTerm } from './commit-term.ts';
 import { committedEntryStays } from './committed-entry.ts';
@@ -61,8 +63,12 @@ export class StepWatch {
     const { reports } = this;
     const previous = reports[report.node];
     reports[report.node] = report;
-    const suspect: Step['suspect'] = (suspicion, explain) =>
+    const suspect: Step['suspect'] = (suspicion, explain) => {
+      const isLoss = suspicion === 'entry-lost' || suspicion === 'vote-changed';
+      // No way to store it would have survived that fault.
+      if (isLoss && hasLostSyncedData((reader.world as World).struck, report.name)) return;
       this.note(suspicion, report.state.currentTerm, explain);
+    };
     // A spread of `reader` would take longer than the checks.
     const { world, isCurrent, heardAt, hasHeard, keptUntil, describe } = reader;
     const step: Step = {
