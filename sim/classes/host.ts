@@ -66,6 +66,7 @@ export class HostPorts {
       id: start.id,
       peers: restored(peers, builtins) as string[],
       nodes: restored(start.nodes, builtins) as string[],
+      isRestart: start.incarnation > 0,
       options: restored(start.options, builtins) as object,
       send: (to, message) => {
         const envelope = envelopeOf(this.bodyFor('host.send', to, message));

@@ -17,15 +17,33 @@ export function shapeOf(seen: Fields): Shape {
 
 /** The observation, or a sentence that says what is wrong. */
 export function observationOf(seen: Fields, shape: Shape): ServerObservation | string {
+  const observation = commonFieldsOf(seen, shape);
+  const { recovering = null } = seen;
+  if (typeof observation === 'string' || recovering === null) return observation;
+  if (typeof recovering !== 'boolean') {
+    return `recovering is ${JSON.stringify(recovering)}, expected true or false`;
+  }
+  return { ...observation, recovering };
+}
+
+function commonFieldsOf(seen: Fields, shape: Shape): ServerObservation | string {
   const { role = 'node', decisions = [] } = seen;
   if (typeof decisions !== 'object' || decisions === null) {
     return `decisions is ${JSON.stringify(decisions)}, expected an array, object or Map of values`;
   }
-  if (shape === 'raft') return countsFromZero(seen) ? FROM_ZERO : readRaftState(seen);
-  const decided = Object.values(decisions).filter((value) => value !== null).length;
   // A quorum of the larger size can both elect and decide.
   const { quorum = Math.max(Number(seen['prepareQuorum']), Number(seen['acceptQuorum'])) } = seen;
   const stated = typeof quorum === 'number' && Number.isInteger(quorum) && quorum > 0 && { quorum };
+  if (shape === 'raft') {
+    const server = countsFromZero(seen) ? FROM_ZERO : readRaftState(seen);
+    if (typeof server === 'string' || !stated) return server;
+    // A smaller quorum may commit, but cannot elect.
+    const groups = server.electorates ?? [];
+    const isLarge =
+      groups.length > 0 && groups.every(({ length }) => 2 * stated.quorum > length + 2);
+    return isLarge ? { ...server, ...stated } : server;
+  }
+  const decided = Object.values(decisions).filter((value) => value !== null).length;
   if (shape === 'election') {
     const server = readRaftState({ ...seen, commitIndex: 0, log: [] });
     return typeof server === 'string'

@@ -23,6 +23,8 @@ export interface Host<Message = any, Stored = any> {
   readonly peers: string[];
   /** All nodes, in the same order at each of them. */
   readonly nodes: string[];
+  /** The node has run before, even if its disk is empty. Schism always sets it. */
+  readonly isRestart?: boolean;
   /** The module's `defaultOptions`, with the scenario's `options`. */
   readonly options: Record<string, any>;
   readonly send: (to: string, message: Message) => void;

@@ -77,4 +77,6 @@ type ProgressNote =
   /** A limit on events ended it before its deadline: that of a search's check, or the run's. */
   | { readonly outcome: 'cut'; readonly cause: 'check' | 'run' }
   /** A member stayed behind, as it may in some right code, and the test has not named the check. */
-  | { readonly outcome: 'stalled'; readonly cause: 'unasked' | 'idle' };
+  | { readonly outcome: 'stalled'; readonly cause: 'unasked' | 'idle' }
+  /** It saw a stall, which is a bug or not by something that the class has not stated. */
+  | { readonly outcome: 'stalled'; readonly cause: 'quorum-unstated' | 'timeout-unstated' };

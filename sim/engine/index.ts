@@ -174,6 +174,7 @@ export type { Draws } from './choices/draws.ts';
 export type { ShownOperation } from './monitor.ts';
 export { ENDED_EARLY } from './warnings.ts';
 export { NODE_DOWN, WARNING_GROUP, warningIdsIn, warningsOfMonitor } from './warnings.ts';
+export { QUORUM_UNSTATED, TIMEOUT_UNSTATED } from './outcomes.ts';
 export { CHECK_CUT, IDLE_LAG, LONG_TIMER, STALL_EXCUSED, STALLED } from './outcomes.ts';
 export { isUnnamed, longestTimeoutUs } from './outcomes.ts';
 export { adoptOutcomes, faultsToCome, isAwaited, noteOutcome, outcomesIn } from './outcomes.ts';

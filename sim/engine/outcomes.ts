@@ -7,6 +7,8 @@ import type { World, WorldConfig } from './world-interface.ts';
 /** The codes of the warnings that tell an outcome. */
 export const STALLED = 'progress-stalled';
 export const STALL_EXCUSED = 'stall-excused';
+export const QUORUM_UNSTATED = 'quorum-unstated';
+export const TIMEOUT_UNSTATED = 'timeout-unstated';
 /** The one excuse of a stall that is no fault. */
 export const LONG_TIMER = 'a pending timer that is too long to wait for';
 export const CHECK_CUT = 'progress-check-cut';
@@ -47,7 +49,8 @@ export function warningOfOutcome({ invariant, outcome, cause }: CheckNote): stri
   if (outcome === 'excused') return `${STALL_EXCUSED}: ${invariant}`;
   if (outcome === 'cut') return `${CHECK_CUT}: ${invariant}`;
   if (outcome !== 'stalled') return null;
-  return cause === 'unasked' ? STALLED : `${IDLE_LAG}: ${invariant}`;
+  if (cause === 'unasked') return STALLED;
+  return `${cause === 'idle' ? IDLE_LAG : cause}: ${invariant}`;
 }
 
 /** Whether the scenario wants this warning of a check to end the run, as the check's violation. */

@@ -220,6 +220,8 @@ export interface Observation {
   readonly electorates?: readonly (readonly NodeId[])[];
   /** How many members of a group can elect and decide on their own. Default: a majority. */
   readonly quorum?: number;
+  /** It takes no part until it has its state from its peers, and so counts as down. */
+  readonly recovering?: boolean;
   /** The nodes that may lead; default: all voters. Progress needs one that reaches its quorums. */
   readonly eligible?: readonly NodeId[];
   /** For `consensus/voting`, this and the next five are as a class observes them. */

@@ -1,12 +1,18 @@
 /** Tells each stall that failed no run, and each check of progress that got no answer. */
-import { CHECK_CUT, IDLE_LAG, LONG_TIMER } from '../engine/index.ts';
+import {
+  CHECK_CUT,
+  IDLE_LAG,
+  LONG_TIMER,
+  QUORUM_UNSTATED,
+  TIMEOUT_UNSTATED,
+} from '../engine/index.ts';
 import { STALL_EXCUSED, STALLED, type Tally } from '../engine/index.ts';
 import { described, reason, type Reason } from '../reasons/index.ts';
 import { runFeatures } from './features.ts';
 import { outcomesOfRuns, runsByCheck, untestedIn } from './outcomes.ts';
 
 export function progressWarnings(tally: Readonly<Tally>): Reason[] {
-  const told = [...excusedStalls(tally), ...cutChecks(tally)];
+  const told = [...doubtfulStalls(tally), ...excusedStalls(tally), ...cutChecks(tally)];
   if (tally.searched === undefined) return told;
   const decided = runsByCheck(tally, 'decided');
   const stalled = (cause: 'unasked' | 'idle'): [string, number][] =>
@@ -28,6 +34,14 @@ export function progressWarnings(tally: Readonly<Tally>): Reason[] {
   ];
 }
 
+function doubtfulStalls(tally: Readonly<Tally>): Reason[] {
+  return ([QUORUM_UNSTATED, TIMEOUT_UNSTATED] as const).flatMap((code) =>
+    Object.entries(runsByCheck(tally, 'stalled', code)).map(([invariant, runs]) =>
+      reason(code, { invariant, runs }),
+    ),
+  );
+}
+
 /** Each check is told once, with the fault that has excused it most often. */
 function excusedStalls(tally: Readonly<Tally>): Reason[] {
   const excused = outcomesOfRuns(tally, 'excused');
@@ -37,7 +51,7 @@ function excusedStalls(tally: Readonly<Tally>): Reason[] {
     if (fault !== LONG_TIMER) return told;
     const message =
       `${invariant} saw a stall in ${runs} of the runs, but ${fault} might still end it; ` +
-      'read that run, or make the timer shorter in the test';
+      'read that run, or limit the backoff in the test';
     return { ...told, message };
   });
 }

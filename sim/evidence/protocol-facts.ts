@@ -1,6 +1,13 @@
 /** What a run must show before a check counts as tested. */
 import { endingIn, isEventual, omitsDecisions, runFact } from '../engine/index.ts';
-import type { CheckNote, Invariant, Observation, RunFact, World } from '../engine/index.ts';
+import type {
+  CheckNote,
+  Invariant,
+  Observation,
+  RunFact,
+  WithClassDetails,
+  World,
+} from '../engine/index.ts';
 import { isMemberCheck, needsWholePhase } from '../progress/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 import { catalogue, invariants, RAFT_EARLY_WARNINGS } from '../load/registry/index.ts';
@@ -39,9 +46,14 @@ export function protocolNotes(scenario: Scenario, world: World): CheckNote[] {
     const { id } = invariant;
     if (!open.includes(id) || invariant.isOnDemand || isSometimesRule(scenario, id)) return [];
     const isUsers = isOwn && !isBuiltIn(id);
-    if (!isEventual(invariant)) return isUsers ? [lacks(id, 'subject')] : [];
+    // Such a check is on only because the code exports it, or shows its fields.
+    const isRequired = isOwn && scenario.strict === true && id.startsWith('consensus/');
+    if (!isEventual(invariant)) return isUsers || isRequired ? [lacks(id, 'subject')] : [];
     const isAsked = scenario.strict === true || scenario.invariants?.includes(id) === true;
-    return isUsers || isAsked || needsWholePhase(invariant) ? [lacks(id, 'quiet-phase')] : [];
+    const isBlocked = isOwn && scenario.faults.length > 0 && world.faultsPending > 0;
+    return isUsers || isAsked || isBlocked || needsWholePhase(invariant)
+      ? [lacks(id, 'quiet-phase')]
+      : [];
   });
   for (const id of endingIn(world)) if (!hasEnded(world)) notes.push(lacks(id, 'end'));
   return notes;
@@ -80,6 +92,9 @@ export function decisionFacts({ protocol }: Scenario, world: World): RunFact[] {
   const showsOne = seen.some(({ decided, leads, log }) => decided > 0 || (leads && log === null));
   if (showsOne || world.hasDeciderStopped === true) return ['has-decision'];
   if (seen.every(omitsDecisions)) return [];
+  // A class has no field `decided`. If it shows only a quorum, it may be a register such as ABD.
+  const { isClass, decidedAtStart } = world.protocol as WithClassDetails & World['protocol'];
+  if (isClass === true && decidedAtStart === undefined) return [];
   const shouldDecide = seen.some(({ log, quorum }) => log !== null || quorum !== undefined);
   return shouldDecide ? ['no-decision'] : [];
 }

@@ -11,7 +11,11 @@ import { hitsIn } from './injected.ts';
 import { featuresOf } from './features.ts';
 import { unsoughtShows } from './shows.ts';
 import { shortTimeoutWarnings } from './timeouts.ts';
-import { reason, type Reason } from '../reasons/index.ts';
+import { described, reason, type Reason } from '../reasons/index.ts';
+
+const EMPTY_TIMELINE =
+  'in a scenario, `faults: []` is an empty timeline, so the search injected the default faults; ' +
+  'delete the key to keep them, or write `faults: {}` for none';
 
 /** Without a tally, only those that no run can use. */
 export function unusedSettings(scenario: Scenario, tally?: Readonly<Tally>): Reason[] {
@@ -27,6 +31,8 @@ export function unusedSettings(scenario: Scenario, tally?: Readonly<Tally>): Rea
   const names = namesIn(tally ?? {}, 'rule-ignored').map(printable);
   if (names.length > 0) found.push(reason('rule-ignored', { names }));
   if (tally?.searched !== undefined) found.push(...unsoughtShows(scenario));
+  if (tally?.searched !== undefined && scenario.hasEmptyTimeline)
+    found.push(described('timeline-empty', EMPTY_TIMELINE));
   if (level !== undefined && skip.some((id) => id.endsWith(`/${level}`)))
     found.push(reason('requirement-skipped', { level }));
   if (problem !== undefined && advised === undefined && !isMadeFor(protocol, problem))

@@ -1,7 +1,7 @@
 /** What a pass did not test, although the test may well be right as it is. */
 import { hasFact, namesIn, NODE_DOWN, recordsIn } from '../engine/index.ts';
 import { CHECK_CUT, ENDED_EARLY, IDLE_LAG, STALL_EXCUSED } from '../engine/index.ts';
-import type { Tally } from '../engine/index.ts';
+import { QUORUM_UNSTATED, TIMEOUT_UNSTATED, type Tally } from '../engine/index.ts';
 import { IDLE_PROGRESS, isMemberCheck, PROGRESS, PROGRESS_AFTER_LIES } from '../progress/index.ts';
 import { namedKindsOf, type Scenario } from '../scenario/index.ts';
 import { askedChecks, askedDecision, askedFor, askedUnlessUnlucky, type Asked } from './asked.ts';
@@ -36,6 +36,8 @@ export const OF_CHECKS: readonly string[] = [
   STALL_EXCUSED,
   CHECK_CUT,
   IDLE_LAG,
+  QUORUM_UNSTATED,
+  TIMEOUT_UNSTATED,
 ];
 
 /** The id of the engine's `Warning`. Null if the reason is about no step of the code under test. */

@@ -26,6 +26,28 @@ export function decidersOf(
     });
 }
 
+export function isRecovering(world: World, node: number): boolean {
+  return observe(world, node)?.recovering === true;
+}
+
+/** If nodes recover from their peers: those that do so now, and those that will after a restart. */
+export function unfitToVote(world: World): number[] {
+  const nodes = [...world.nodes.keys()];
+  if (nodes.every((node) => observe(world, node)?.recovering === undefined)) return [];
+  return nodes.filter((node) => observe(world, node)?.recovering !== false);
+}
+
+/**
+ * Whether nodes recover from their peers, and no quorum would be left to recover from without this
+ * one. Such a cluster may stop for good, and the rest of its run would test nothing.
+ */
+export function isNeededForRecovery(world: World, node: number): boolean {
+  if (observe(world, node)?.recovering !== false) return false;
+  const unfit = unfitToVote(world);
+  const others = [...world.nodes.keys()].filter((one) => one !== node && !unfit.includes(one));
+  return !decidersOf(world)(others);
+}
+
 /** Equal while the nodes know the same groups of voters. */
 export function electoratesKey(world: World): string {
   const texts = electoratesOf(world, world.nodes.keys()).map((one) => JSON.stringify(one));

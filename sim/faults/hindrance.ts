@@ -5,7 +5,7 @@ import { refusesAllRequests } from './effects/error-replies.ts';
 import { LinkRule } from './effects/links.ts';
 import { activePartitions, type PartitionRule } from './effects/partitions.ts';
 import { StallRule } from './effects/stall.ts';
-import { decidersOf } from './electorate.ts';
+import { decidersOf, isRecovering } from './electorate.ts';
 import { groups } from './reach.ts';
 
 /** A search makes one clock this fast, and an election must still succeed. */
@@ -190,10 +190,15 @@ function runningIn(world: World): number[] {
   return counted.filter(({ status }) => status === 'up').map(({ index }) => index);
 }
 
-/** A destroyed program counts as a member of every quorum while half of its peers are left. */
+/**
+ * A recovering node is a member of no quorum. A destroyed program is one of every quorum while half
+ * of its peers are left.
+ */
 function quorumTestOf(world: World): (nodes: readonly number[]) => boolean {
   const { peersOf } = world.config;
-  const isQuorum = decidersOf(world);
+  const decides = decidersOf(world);
+  const isQuorum = (nodes: readonly number[]): boolean =>
+    decides(nodes.filter((node) => !isRecovering(world, node)));
   if (peersOf === undefined) return isQuorum;
   const gone = world.nodes.filter(({ isDestroyed }) => isDestroyed);
   const areReplaced = gone.every(({ id }) => {

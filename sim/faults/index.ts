@@ -46,7 +46,7 @@ export { outcomesOfFaults } from './hits.ts';
 export { mayHave, targets, type FaultedNodes, type Target } from './targets.ts';
 export { kindOfEffect } from './failpoint.ts';
 export { activePartitions } from './effects/partitions.ts';
-export { decidersOf } from './electorate.ts';
+export { decidersOf, isNeededForRecovery, unfitToVote } from './electorate.ts';
 export { behaviourNames } from './fault.ts';
 export type {
   BehaviourName,

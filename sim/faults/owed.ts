@@ -1,5 +1,6 @@
 /** The one decision whether a cluster owes progress, once no further fault is to come. */
 import type { Invariant, World } from '../engine/index.ts';
+import { isRecovering } from './electorate.ts';
 import { cutIn, disturbanceIn, lacksQuorum, latestFault, type Excuse } from './hindrance.ts';
 
 /** The time that a check gets if it states none, on a network without loss. */
@@ -46,9 +47,11 @@ export function excuseIn(world: World, check?: Check): Excuse | null {
 
 function excuseOfCluster(world: World): Excuse | null {
   if (!lacksQuorum(world)) return disturbanceIn(world, null);
-  const nodes = world.nodes.filter(({ status }) => status !== 'up').map(({ id }) => id);
-  const kind = world.nodes.some(({ status }) => status === 'down') ? 'crash' : 'pause';
-  return { kind: 'nodes-down', fault: { kind, nodes } };
+  const out = world.nodes.filter(
+    ({ status, index }) => status !== 'up' || isRecovering(world, index),
+  );
+  const kind = out.some(({ status }) => status !== 'paused') ? 'crash' : 'pause';
+  return { kind: 'nodes-down', fault: { kind, nodes: out.map(({ id }) => id) } };
 }
 
 function excuseOfCheck(world: World, check: Check, allowedUs: number): Excuse | null {

@@ -20,6 +20,7 @@ import type { CheckNote, Invariant, Violation, Watcher, World } from '../engine/
 import { hasLog } from './members/goal.ts';
 import { IDLE_PROGRESS } from './members/idle.ts';
 import { isMemberCheck } from './members/checks.ts';
+import { doubtOf, type FreshCluster } from './members/confirm.ts';
 import { PROGRESS } from './monitors/core-progress.ts';
 import { tolerates, type ProgressScope } from './scope.ts';
 import { adoptWarnings } from './bare-quorum.ts';
@@ -44,6 +45,8 @@ export interface Check {
   readonly plan: Plan;
   /** Whether a violation leaves the check of a class open, in place of failing it. */
   readonly isExcused?: (violation: Violation) => boolean;
+  /** With it, a stall of a class is confirmed before it counts. */
+  readonly fresh?: FreshCluster;
 }
 
 /** Continues a run that has passed. `watch` sees only what belongs to the story of the result. */
@@ -113,6 +116,11 @@ function withCommands(played: Played, check: Check, watch?: Watch): Played {
   const isExcused = violation !== null && check.isExcused?.(violation) === true;
   if (asked === null || violation === null || isExcused || !isFair(asked, violation)) {
     keepOutcomes(world, plan, isExcused ? null : asked);
+    return { ...played, events };
+  }
+  const doubt = check.fresh && doubtOf(asked.world, check.fresh);
+  if (doubt) {
+    noteOutcome(world, { invariant: violation.invariant, outcome: 'stalled', cause: doubt });
     return { ...played, events };
   }
   // Only now is it known that the commands belong to the run's story.

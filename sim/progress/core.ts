@@ -1,6 +1,6 @@
 /** Which nodes run during a check of progress. They are its core. */
 import { byAge, leftOf, type World } from '../engine/index.ts';
-import { decidersOf, resolveNodes, shuffled } from '../faults/index.ts';
+import { decidersOf, resolveNodes, shuffled, unfitToVote } from '../faults/index.ts';
 import { hasLog } from './members/goal.ts';
 import { observe } from '../faults/index.ts';
 import { inFlight } from './losses.ts';
@@ -71,17 +71,20 @@ function inRandomOrder(world: World, rng: Rng): number[] {
 }
 
 /** Takes the Byzantine nodes and then those of `order` away, as long as a quorum is left. */
-function withoutSpare(
+export function withoutSpare(
   world: World,
   order: readonly number[],
   decides: (nodes: readonly number[]) => boolean,
 ): number[] {
   const all = availableNodes(world);
   const correct = all.filter((node) => !world.isByzantine(node));
-  let core = decides(correct) ? correct : all;
+  const unfit = unfitToVote(world);
+  const isEnough = (nodes: readonly number[]): boolean =>
+    decides(nodes.filter((node) => !unfit.includes(node)));
+  let core = isEnough(correct) ? correct : all;
   for (const node of order) {
     const rest = core.filter((one) => one !== node);
-    if (decides(rest)) core = rest;
+    if (isEnough(rest)) core = rest;
   }
   return core;
 }

@@ -13,7 +13,7 @@ import {
 import {
   IDLE_PROGRESS,
   idleDeadlineUs,
-  idlePatienceUs,
+  idlePatience,
   laggingMembers,
   referenceIn,
   unaskedIdleMonitor,
@@ -78,10 +78,9 @@ export function awaitIdleMembers(world: World): boolean {
   const since = { at: world.now, event: world.eventIndex };
   let isInTime = pass(world, since.at + IDLE_DEADLINES * deadlineUs, isDone);
   // A member that still lags may wait for a long timer.
-  const patienceUs =
-    isInTime && !isDone() && hasIdleCheck(world) ? idlePatienceUs(world, since) : 0;
-  if (patienceUs > deadlineUs && patienceUs < Infinity) {
-    isInTime = pass(world, world.now + patienceUs, isDone);
+  const patience = isInTime && !isDone() && hasIdleCheck(world) ? idlePatience(world, since) : 0;
+  if (typeof patience === 'number' && patience > deadlineUs) {
+    isInTime = pass(world, world.now + patience, isDone);
   }
   if (!hasIdleCheck(world)) {
     world.watchers = world.watchers.filter(({ id }) => id !== IDLE_PROGRESS);

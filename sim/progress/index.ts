@@ -14,6 +14,7 @@ export {
   PROGRESS_AFTER_LIES,
 } from './members/checks.ts';
 export { lastEventOfCheck, sendCommands } from './members/commands.ts';
+export { FreshCluster } from './members/confirm.ts';
 export { fieldOf, hasLog } from './members/goal.ts';
 export { IDLE_PROGRESS, idleMembersCatchUp } from './members/idle.ts';
 export { clusterDecides, decidesAfterLies, everyMemberDecides } from './members/monitor.ts';

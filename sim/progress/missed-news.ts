@@ -5,7 +5,8 @@
 import { EventKind, leftOf, streamOf, takeSteps, type World } from '../engine/index.ts';
 import { highestDecided } from './monitors/core-progress.ts';
 import { laggingMembers, referenceIn } from './members/idle.ts';
-import { sendCommands, unitUs } from './members/commands.ts';
+import { sendCommands } from './members/commands.ts';
+import { unitUs } from './members/patience.ts';
 import { loseMessages } from './losses.ts';
 import { Rng } from '../faults/index.ts';
 import type { Plan } from './plan.ts';

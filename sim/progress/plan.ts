@@ -6,7 +6,7 @@ import { hasMemberCheck, isMemberCheck } from './members/checks.ts';
 import { PROBE_US, PROBES, showsDecisions } from './monitors/core-progress.ts';
 import { wholePhaseUs } from './monitors/fault-free-phase.ts';
 import { driftBoundOf, FAR_STEP_US, isLeaderless, type Rng } from '../faults/index.ts';
-import { observe, type BehaviourName } from '../faults/index.ts';
+import { isNeededForRecovery, observe, type BehaviourName } from '../faults/index.ts';
 import { tolerates, type ProgressScope } from './scope.ts';
 import { needsAllNodes, unstatedIn } from './bare-quorum.ts';
 import { availableNodes, decidesByQuorum, drawSurvivors, latestSender } from './core.ts';
@@ -158,7 +158,9 @@ function drawLosses(
   // Where links lose little or nothing, only the crash of a sender can cut its broadcast short.
   const mayInterrupt = scope.hasFewLosses === true && scope.crashes > 0 && victim !== 'nobody';
   if (mayInterrupt && leftOf(world, 'crashes') > 0 && rng.below(2) === 0) {
-    return { interrupted: latestSender(world), losses: { of: 'half', seed } };
+    const sender = latestSender(world);
+    const isNeeded = sender !== undefined && isNeededForRecovery(world, sender);
+    return { interrupted: isNeeded ? undefined : sender, losses: { of: 'half', seed } };
   }
   const of = LOSSES[rng.below(LOSSES.length)] ?? null;
   return of === null ? {} : { losses: { of, seed } };

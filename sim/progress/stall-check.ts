@@ -71,7 +71,10 @@ export function writtenDemand(
   if (demand === 'commands') {
     endSearchFaults(world);
     const sent = sendCommands(world);
-    const steps = sent.flatMap(({ request, waitUs }) => [writeFault(request), waiting(waitUs)]);
+    const steps = sent.flatMap(({ requests, waitUs }) => [
+      ...requests.map((request) => writeFault(request)),
+      waiting(waitUs),
+    ]);
     return { steps, endUs: world.now };
   }
   const steps = Array.from({ length: demand.probes }, (_, i) => [

@@ -62,6 +62,7 @@ export function checkSource(source: Source, { file, catalogue }: LoadOptions): L
   const derived = {
     ...drawn,
     ...questionIn(data),
+    ...emptyTimelineIn(data),
     ...(retired.length > 0 && { retired }),
     ...(kind?.maySendDatagrams === true && { maySendDatagrams: true as const }),
   };
@@ -97,6 +98,13 @@ function questionIn(data: object): Pick<Scenario, 'seeksShows'> {
   const { shows, seed, expect, programs } = data as Partial<Scenario>;
   const isOneRun = seed !== undefined && expect !== undefined;
   return shows?.length && !isOneRun && programs === undefined ? { seeksShows: true } : {};
+}
+
+/** As an option of a test, `faults: []` allows no fault, so its author may expect that here too. */
+function emptyTimelineIn(data: object): Pick<Scenario, 'hasEmptyTimeline'> {
+  const { faults, allowed_faults: model } = data as Partial<Scenario>;
+  const isEmpty = Array.isArray(faults) && faults.length === 0;
+  return isEmpty && model === undefined ? { hasEmptyTimeline: true } : {};
 }
 
 /** `split-brain` of `scenarios/split-brain.yaml`. */

@@ -1,5 +1,5 @@
 /** The faults that an untimed strategy can choose from at each step. */
-import { isLeaderless } from '../faults/index.ts';
+import { isLeaderless, isNeededForRecovery } from '../faults/index.ts';
 import {
   leftOf,
   type TimerRecord,
@@ -59,6 +59,7 @@ export class ScopedBounds implements Bounds {
   /** By node: the epochs that it has entered, in order, each with its event index. */
   private entered: { readonly epoch: number; readonly since: number }[][] = [];
   private leads: boolean[] = [];
+  private recovers: boolean[] = [];
   /** The number of nodes that believe they lead. */
   leaders = 0;
 
@@ -90,6 +91,7 @@ export class ScopedBounds implements Bounds {
     this.epochs = world.nodes.map(() => 0);
     this.entered = world.nodes.map(() => []);
     this.leads = world.nodes.map(() => false);
+    this.recovers = world.nodes.map(() => false);
     this.lookAtAll(world);
   }
 
@@ -104,8 +106,12 @@ export class ScopedBounds implements Bounds {
   }
 
   afterEvent(world: World, actor: number): void {
-    if (actor < 0) this.lookAtAll(world);
-    else if (actor < this.leads.length) this.lookAt(world, actor);
+    if (actor < 0) return this.lookAtAll(world);
+    if (actor >= this.leads.length) return;
+    const recovered = this.recovers[actor];
+    this.lookAt(world, actor);
+    // That changes which nodes may crash.
+    if (this.recovers[actor] !== recovered) this.lookAtAll(world);
   }
 
   /** Whether a message from a later epoch goes to a node that believes it leads. */
@@ -287,7 +293,8 @@ export class ScopedBounds implements Bounds {
     this.byzantine = [];
     for (const { id, index, status } of world.nodes) {
       if (status === 'up' && world.isByzantine(index)) this.byzantine.push(index);
-      if (status === 'up' && this.permits({ kind: 'crash', nodes: [id] })) this.up.push(index);
+      const mayCrash = status === 'up' && !isNeededForRecovery(world, index);
+      if (mayCrash && this.permits({ kind: 'crash', nodes: [id] })) this.up.push(index);
       else if (status === 'down' && leftOf(world, 'restarts') > 0) this.down.push(index);
       this.lookAt(world, index);
     }
@@ -304,6 +311,7 @@ export class ScopedBounds implements Bounds {
       this.entered[node]?.push({ epoch, since: world.eventIndex });
     }
     this.epochs[node] = epoch;
+    this.recovers[node] = seen?.recovering === true;
     if (leads === this.leads[node]) return;
     this.leads[node] = leads;
     this.leaders += leads ? 1 : -1;

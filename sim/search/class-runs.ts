@@ -6,6 +6,7 @@ import {
   checkProgress,
   defaultLiveness,
   drawPlan,
+  FreshCluster,
   isMemberCheck,
   passesCheck,
   promisesQuorum,
@@ -13,7 +14,13 @@ import {
   type Plan,
 } from '../progress/index.ts';
 import { Rng } from './rng.ts';
-import type { Played, Runs, SearchContext, Watch } from './search-strategy.ts';
+import {
+  forever,
+  type Played,
+  type Runs,
+  type SearchContext,
+  type Watch,
+} from './search-strategy.ts';
 
 interface Odds {
   /** One run in this many is checked. */
@@ -25,6 +32,8 @@ interface Odds {
 export function withMemberChecks(runs: Runs, context: SearchContext, odds: Odds): Runs {
   const { scope } = context;
   const { oneIn, isExempt } = odds;
+  const calm = { faults: [], durationUs: forever, isCalm: true };
+  const fresh = new FreshCluster(() => context.withTimeline(context.worldSeedOf(0), calm));
   const checked = (played: Played, number: number, watch?: Watch): Played => {
     const rng = new Rng(context.seedOf(number) + 2);
     const { world, victim } = played;
@@ -32,7 +41,8 @@ export function withMemberChecks(runs: Runs, context: SearchContext, odds: Odds)
     if (isExempt(number) || !canContinue(played)) return played;
     if (availableNodes(world).length < world.nodes.length && !promisesQuorum(world)) return played;
     const wish = { hasPhase: false, asksMembers: true, victim };
-    return checkProgress(played, { scope, plan: drawPlan(world, scope, rng, wish) }, watch);
+    const plan = drawPlan(world, scope, rng, wish);
+    return checkProgress(played, { scope, plan, fresh }, watch);
   };
   const inSlices = runs.inSlices?.bind(runs);
   return {

@@ -79,7 +79,10 @@ slow("a user's rule does not judge the commands of the default check of progress
   expect(text).toContain('no violation');
 });
 
-slow('a stall that a very long timer may still end gets a warning', async () => {
+slow.each([
+  [1, 3, 'a long timeout might end it'],
+  [12, 0, 'a pending timer that is too long to wait for might still end'],
+])('a stall behind a very long timer in view %i exits with %i', async (view, exit, told) => {
   const source = `export default ({ disk }) => {
       const [decisions, hasRestarted] = [[], disk.read() !== null];
       disk.writeSync(true);
@@ -87,8 +90,11 @@ slow('a stall that a very long timer may still end gets a warning', async () => 
         setTimeout(() => {}, 1_800_000);
         if (!hasRestarted) decisions.push(decisions.length);
       }
-      return { receive() {}, submit, observe: () => ({ decisions }) };
+      return { receive() {}, submit, observe: () => ({ decisions, view: ${view} }) };
     };`;
-  const { text } = await search(source, ALONE, ['-n60']);
-  expect(unfolded(text)).toContain('a pending timer that is too long to wait for might still end');
+  // After 12 views and ten minutes, a timeout that doubles may be that long.
+  const fields = { ...ALONE, schedule: ['run 10m'], duration: '11m' };
+  const { code, text } = await search(source, fields, ['-n60']);
+  expect(unfolded(text)).toContain(told);
+  expect(code, text).toBe(exit);
 });

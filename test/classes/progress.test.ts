@@ -4,13 +4,19 @@ import { cli } from '../cli/harness.ts';
 import { unfolded } from '../helpers/shown.ts';
 import { slow } from '../helpers/slow.ts';
 import { classProject, moduleWith } from './project.ts';
-import { sequencer } from './sequencer.ts';
+import { needingAll, sequencer } from './sequencer.ts';
 
 const { run, search } = classProject();
 const ID = 'liveness/every-member-decides';
 const FLAGS = ['-n24', '--shrink-attempts', '1'];
 /** The sequencer has no failover. */
 const NAMED = { invariants: [ID], bounds: { crashes: 0 } };
+
+function observing(source: string, fields: string): string {
+  return source.replace('({ decisions', `$&, ${fields}`);
+}
+
+const ofMajority = observing(sequencer, 'quorum: Math.floor(host.nodes.length / 2) + 1');
 
 for (const [name, fields] of Object.entries({
   unasked: {},
@@ -43,7 +49,7 @@ for (const [message, fields] of Object.entries({
 })) {
   slow(`a named stall fails, and replays: ${message}`, async () => {
     const { code, text, trace } = await search(
-      sequencer,
+      ofMajority,
       { ...NAMED, ...fields },
       FLAGS.with(0, '-n200'),
     );
@@ -62,13 +68,15 @@ slow('a hole at all nodes passes, but a stall names it', async () => {
 });
 
 slow.each([
-  ['none', 0],
-  ['sends-once', 1],
-])('with an hourly timer and the flaw %s, a search exits with %i', async (flaw, exit) => {
-  const hourly = `setInterval(() => {}, 3_600_000); ${sequencer}`;
+  ['none', 'role: "node"', 0],
+  ['idle', 'role: "node"', 3],
+  ['idle', 'electionTimeoutMs: 300', 1],
+])('with an hourly timer, the flaw %s and %s, a search exits with %i', async (flaw, seen, exit) => {
+  const hourly = `setInterval(() => {}, 3_600_000); ${observing(sequencer, seen)}`;
   const fields = { ...NAMED, options: { flaw } };
-  const { code, text, trace } = await search(hourly, fields, FLAGS.with(0, '-n200'));
+  const { code, text, trace } = await search(hourly, fields, FLAGS);
   expect(code, text).toBe(exit);
+  expect(unfolded(text).includes('return `electionTimeoutMs`')).toBe(exit === 3);
   expect(text).not.toContain('reached a limit');
   if (exit === 1) expect((await cli(['replay', trace])).out).toContain('the same run');
 });
@@ -103,20 +111,44 @@ slow('a hole at all nodes fails if they observe only the decisions before it', a
   expect((await search(applying, NAMED, FLAGS)).text).toContain(`✗ ${ID}`);
 });
 
+const needingOne = needingAll.replace('heard.size < host.peers.length', 'heard.size < 1');
+
 slow.each([
-  ['{ decisions }', 1],
-  ['{ decisions, quorum: 3 }', 3],
-])(
-  'a class that needs more than a majority, and observes %s, exits with %i',
-  async (seen, exit) => {
-    // Without requests, only the check decides anything, so a pass is inconclusive.
-    const fields = { ...NAMED, bounds: { crashes: 1, requests: 0 } };
-    const source = sequencer.replace('{ decisions }', seen);
-    const { code, text } = await search(source, fields, FLAGS.with(0, '-n200'));
-    expect(code, text).toBe(exit);
-    expect(unfolded(text).includes('as PBFT may, observe `quorum`')).toBe(exit === 1);
-  },
-);
+  ['needs all nodes, and states only its voters', needingAll, 3],
+  ['needs all nodes, and says so', observing(needingAll, 'quorum: 3'), 0],
+  ['needs all nodes, but promises less', observing(needingAll, 'quorum: 2'), 1],
+  ['has no failover, and states nothing', sequencer, 3],
+  ['has no failover, and states only its voters', needingOne, 1],
+])('a class that %s', async (_, source, exit) => {
+  const fields = { ...NAMED, bounds: { crashes: 1 } };
+  const { code, text } = await search(source, fields, [...FLAGS, '--strategy', 'stalls']);
+  expect(code, text).toBe(exit);
+  expect(unfolded(text).includes('return both `quorum` and `electorates')).toBe(exit === 3);
+});
+
+slow.each([
+  [400, 'role: "node"', 3],
+  [400, 'electionTimeoutMs: 40_000', 0],
+  [Infinity, 'role: "node"', 1],
+])('a class that waits for %d ticks and observes %s exits with %i', async (ticks, seen, exit) => {
+  const counting = `let ticks = 0; const commands = [];
+    setInterval(() => {
+      if (commands.length > 0 && ++ticks >= ${ticks}) decisions.push(...commands.splice(0));
+    }, 100);`;
+  const submit =
+    "submit: ({ key, value }) => void (key === 'progress' ? commands : decisions).push(value)";
+  const fields = { ...NAMED, cluster_config: { nodes: 1 } };
+  const source = observing(moduleWith(`decisions.push(0, 0); ${counting}`, submit), seen);
+  const { code, text } = await search(source, fields, [
+    '-n3',
+    '--shrink-attempts',
+    '1',
+    '--strategy',
+    'stalls',
+  ]);
+  expect(code, text).toBe(exit);
+  expect(unfolded(text).includes('return `electionTimeoutMs`')).toBe(exit === 3);
+});
 
 const CLUSTER = 'liveness/cluster-decides';
 const OF_FOUR = { ...NAMED, invariants: [CLUSTER], cluster_config: { nodes: 4 } };
@@ -131,7 +163,7 @@ slow('a replica may wait under the check for PBFT, to which the other check poin
 });
 
 slow.each([
-  ['no running node (n2, n3, n4) decides', sequencer, { crashes: 1, requests: 0 }],
+  ['no running node (n2, n3, n4) decides', ofMajority, { crashes: 1, requests: 0 }],
   ['n1 decides a new command, but n2', sequencer.replace('host.peers', '[]'), { crashes: 0 }],
 ])('a stalled cluster fails the check for PBFT: %s', async (message, source, bounds) => {
   const { text, trace } = await search(source, { ...OF_FOUR, bounds }, FLAGS.with(0, '-n200'));
@@ -209,13 +241,15 @@ const ALONE = { ...NAMED, cluster_config: { nodes: 1 } };
 
 slow.each([
   ['command', false],
-  ["{ type: 'put', key: 'x' }", true],
-])('a class that decides %s stalls: %s', async (value, stalls) => {
+  ['older', true],
+])('a class that decides the %s stalls: %s', async (value, stalls) => {
   const submit = `submit(command) {
-    if (command.key === 'progress' && command.value < 3) decisions.push(${value});
+    if (command.key !== 'progress') older = command;
+    else if (command.value < 3) decisions.push(${value});
   }`;
+  const fields = { ...ALONE, schedule: ['request n1 put x 1', 'run 10ms'] };
   // The fourth run would make further requests.
-  const { text } = await search(moduleWith('', submit), ALONE, FLAGS.with(0, '-n3'));
+  const { text } = await search(moduleWith('let older;', submit), fields, FLAGS.with(0, '-n3'));
   expect(text.includes(`✗ ${ID}`), text).toBe(stalls);
 });
 
@@ -225,12 +259,15 @@ slow('a node outside the electorates need not have the decisions', async () => {
   expect(code, text).toBe(0);
 });
 
-slow.each([1, 10])('a check that cannot wait for a timer of %i hours is open', async (hours) => {
-  const waiting = moduleWith('', `submit: () => void setTimeout(() => {}, ${hours} * 3_600_000)`);
-  const { code, text } = await search(waiting, ALONE, FLAGS);
-  expect(code, text).toBe(3);
-  expect(unfolded(text)).toContain(`${ID} stayed open in`);
-});
+slow.each([1, 10])(
+  'a check that cannot wait for a timer of %i hours is inconclusive',
+  async (hours) => {
+    const waiting = moduleWith('', `submit: () => void setTimeout(() => {}, ${hours} * 3_600_000)`);
+    const { code, text } = await search(waiting, ALONE, FLAGS);
+    expect(code, text).toBe(3);
+    expect(unfolded(text)).toContain(`${ID} stayed open in`);
+  },
+);
 
 /** Only a command of the check makes the nodes disagree. */
 const disagreesInCheck = sequencer

@@ -27,6 +27,27 @@ export const sequencer = `
     };
   };`;
 
+/** It decides only with all nodes, and observes them as its voters. */
+export const needingAll = `
+  export default (host) => {
+    let decisions = host.disk.read() ?? [];
+    const heard = new Set();
+    const keep = (all) => host.disk.writeSync((decisions = all));
+    setInterval(() => host.peers.forEach((to) => host.send(to, { type: 'Beat', decisions })), 500);
+    return {
+      submit({ value }) {
+        if (host.id !== 'n1' || heard.size < host.peers.length) return;
+        heard.clear();
+        keep([...decisions, value]);
+      },
+      receive(from, message) {
+        heard.add(from);
+        if (message.decisions.length > decisions.length) keep(message.decisions);
+      },
+      observe: () => ({ decisions, electorates: [host.nodes] }),
+    };
+  };`;
+
 /** It puts off the commands of a check for longer than any check waits. */
 export const waitingForHours = sequencer.replace(
   'submit({ key, value }) {',

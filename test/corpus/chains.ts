@@ -82,11 +82,11 @@ export const CHAINS: Readonly<Record<string, RightClass>> = {
     edits: [tendermintNode.replace('votes.push({', "votes.push({ type: 'committee-prevote',")],
   },
   hotstuff: { ...chain('hotstuff'), bugs: plantedIn('hotstuff') },
-  // Five replicas observe their members in place of a quorum.
+  // Five replicas observe their members beside a quorum, which is no majority.
   'hotstuff-with-electorates': {
     ...chain('hotstuff'),
     tests: [{ cluster_config: { nodes: 5 } }],
-    edits: [hotstuffNode.replace('quorum: replica.quorum', 'electorates: [nodes]')],
+    edits: [hotstuffNode.after('quorum: replica.quorum,', 'electorates: [nodes],')],
   },
   ibft: {
     ...chain('ibft'),

@@ -9,6 +9,7 @@ import {
   type NodeRuntime,
   type World,
 } from '../../engine/index.ts';
+import { isRecovering } from '../electorate.ts';
 import type { DestroyFault, NodeFault } from '../fault.ts';
 import { namesOf, resolve, resolveNodes } from '../nodes.ts';
 import type { Performed } from '../performed.ts';
@@ -167,11 +168,12 @@ export function reviveNodes(world: World): string[] {
   return namesOf(world, nodes);
 }
 
-/** As many of `nodes` as can stop without more than `limit` nodes being stopped in total. */
+/** As many of `nodes` as can stop without more than `limit` nodes being stopped or recovering. */
 function spare(world: World, nodes: readonly number[], limit = Infinity): readonly number[] {
-  let stoppedAlready = world.nodes.filter((node) => !isUp(node)).length;
+  const isOut = (node: NodeRuntime) => !isUp(node) || isRecovering(world, node.index);
+  let stoppedAlready = limit === Infinity ? 0 : world.nodes.filter(isOut).length;
   return nodes.filter((index) => {
-    if (!isUp(world.nodes[index] as NodeRuntime)) return true;
+    if (limit === Infinity || isOut(world.nodes[index] as NodeRuntime)) return true;
     if (stoppedAlready >= limit) return false;
     stoppedAlready++;
     return true;

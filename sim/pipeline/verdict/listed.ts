@@ -1,7 +1,7 @@
 /** Only an invariant that a test lists can fail it. */
 import { assert, handlersDoNotThrow, WARNING_GROUP } from '../../engine/index.ts';
 import type { Violation, WorldConfig } from '../../engine/index.ts';
-import { IDLE_PROGRESS, isClusterCheck, PROGRESS } from '../../progress/index.ts';
+import { IDLE_PROGRESS, isClusterCheck, isMemberCheck, PROGRESS } from '../../progress/index.ts';
 import type { Tolerance } from '../../faults/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import {
@@ -20,13 +20,15 @@ export function listsProgress({ scenario, catalogue }: Subject, portfolio: Portf
   const { skip = [], protocol } = scenario;
   if (skip.includes(PROGRESS)) return false;
   if (scenario.extra_faults?.includes('lasting-cut') === true) return true;
-  const isChosen = portfolio.name !== defaultPortfolio.name;
-  // The user who selects that strategy asks for its check of progress.
-  if (isChosen && portfolio.shares.some(({ strategy }) => strategy === stalls)) return true;
   const entry = catalogue.protocols.get(protocol);
+  const ids = entry === undefined ? [] : chosenIds(scenario, entry, catalogue);
+  const isChosen = portfolio.name !== defaultPortfolio.name;
+  // The user who selects that strategy asks for a check of progress. A class has one of its own.
+  const asksForOne = isChosen && portfolio.shares.some(({ strategy }) => strategy === stalls);
+  if (asksForOne && !ids.some(isMemberCheck)) return true;
   if (entry === undefined) return false;
   if (entry.promisesProgress === true && !checksOnlyListed(scenario)) return true;
-  return chosenIds(scenario, entry, catalogue).includes(PROGRESS);
+  return ids.includes(PROGRESS);
 }
 
 /** What checks of progress demand beyond the test's own invariants. See `Scope`. */

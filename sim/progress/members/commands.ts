@@ -10,8 +10,8 @@ import {
 import { probe, resolveNodes, type RequestFault } from '../../faults/index.ts';
 import { lastProbeIn } from '../monitors/core-progress.ts';
 import { isClusterCheck, isMemberCheck } from './checks.ts';
-import { fieldOf, hasLog } from './goal.ts';
-import { MOST_EVENTS_OF_WAIT } from './patience.ts';
+import { hasLog } from './goal.ts';
+import { MOST_EVENTS_OF_WAIT, unitUs } from './patience.ts';
 
 /**
  * The time after each command, in units. Most clusters need only the first few. A command may be
@@ -19,8 +19,9 @@ import { MOST_EVENTS_OF_WAIT } from './patience.ts';
  */
 export const WAITS: readonly number[] = [0.2, 0.2, 0.2, 0.4, 1, 2, 2, 2, 4, 4, 4];
 
-const LEAST_UNIT_US = 1_000_000;
-const ROUND_TRIPS_PER_UNIT = 5;
+/** With this command, counted from 0, each running node that has had none gets one too. */
+const OFFERED_TO_ALL = 7;
+
 /** Far more events than a small cluster has until the usual deadline, and those of a later one. */
 const MOST_EVENTS = 20_000 + MOST_EVENTS_OF_WAIT;
 /** While a PBFT stalls, each replica may repeat every waiting command and vote to all others. */
@@ -28,22 +29,14 @@ const MOST_EVENTS_OF_PBFT = 200_000;
 /** The number of events between two looks at the monitor. */
 const STRIDE = 8;
 
-/** The longest election timeout, but at least a second. Loss and a slow network stretch it. */
-export function unitUs(world: World): number {
-  const { lossFactor, roundTripUs } = world.network;
-  const timeoutsUs = world.nodes
-    .map(({ index }) => 1000 * Number(fieldOf(world, index, 'electionTimeoutMs')))
-    .filter(Number.isFinite);
-  return lossFactor * Math.max(LEAST_UNIT_US, ROUND_TRIPS_PER_UNIT * roundTripUs, ...timeoutsUs);
-}
-
 /** The time after the command with this number, counted from 0, in whole milliseconds. */
 export function waitUs(world: World, number: number): number {
   return 1000 * Math.ceil(((WAITS[number] ?? 0) * unitUs(world)) / 1000);
 }
 
 export interface SentCommand {
-  readonly request: RequestFault;
+  /** One request, or several at the same moment. */
+  readonly requests: readonly RequestFault[];
   readonly waitUs: number;
 }
 
@@ -58,12 +51,24 @@ export interface Paced extends Monitor {
 /** The commands until the check has an answer. Each depends on the state after the last wait. */
 function* commandsFor(world: World, isDone = hasAnswer): Generator<SentCommand, void> {
   if (!Number.isFinite(unitUs(world))) return;
+  const asked = new Set<number>();
   for (let number = 0; isGoingOn(world, isDone); number++) {
     const overtimes = waitingIn(world).map(({ overtimeUs }) => overtimeUs);
     const us = number < WAITS.length ? waitUs(world, number) : Math.max(0, ...overtimes);
     if (us === 0) return;
-    yield { request: requestFor(world, number), waitUs: us };
+    const request = requestFor(world, number);
+    for (const node of resolveNodes(world, [request.node])) asked.add(node);
+    const offers = number === OFFERED_TO_ALL ? offersBesides(world, asked) : [];
+    yield { requests: [request, ...offers], waitUs: us };
   }
+}
+
+/** A cluster that sleeps while it is idle has no leader until a client wakes one of its nodes. */
+function offersBesides(world: World, asked: ReadonlySet<number>): RequestFault[] {
+  const first = lastProbeIn(world) + 2;
+  return world.nodes
+    .filter(({ index, status }) => status === 'up' && !asked.has(index))
+    .map(({ id }, i) => Object.assign(probe(first + i), { node: id }));
 }
 
 function waitingIn(world: World): Paced[] {
@@ -109,7 +114,9 @@ export function sendCommands(
     if (done === true || sent.length === most) return false;
     sent.push(command);
     waiting = { untilUs: world.now + command.waitUs, maxEvents: stride };
-    world.perform(world.scheduleFault(world.now, command.request));
+    for (const request of command.requests) {
+      if (world.violation === null) world.perform(world.scheduleFault(world.now, request));
+    }
     return true;
   });
   return sent;

@@ -1,6 +1,6 @@
 /** What a member of a class must reach to have got a new command. */
 import { isObject, type World } from '../../engine/index.ts';
-import { observe } from '../../faults/index.ts';
+import { isProbe, observe, type Fault } from '../../faults/index.ts';
 import { highestDecided } from '../monitors/core-progress.ts';
 
 /** A new index of a log, or any position of `decisions` besides the `old` ones. */
@@ -8,8 +8,8 @@ export type Goal =
   | { readonly index: number }
   | {
       readonly old: ReadonlySet<string>;
-      /** A position does not count if it shows a put from before the check. */
-      readonly skipsOlderPuts?: boolean;
+      /** The puts from before the check. A position that shows one does not count. */
+      readonly olderPuts?: ReadonlySet<string>;
     };
 
 /** A field that the node's `observe` has returned. */
@@ -29,9 +29,7 @@ export function hasOnlyElected(world: World): boolean {
 
 /** The goal once `receiver` has got a command. Any of the commands so far may reach it. */
 export function goalAfterCommand(world: World, receiver: number, earlier: Goal | null): Goal {
-  // Clients go on during the check, so their puts may be new.
-  const skipsOlderPuts = world.clients.length === 0;
-  if (!hasLog(world)) return earlier ?? { old: allPositions(world), skipsOlderPuts };
+  if (!hasLog(world)) return earlier ?? { old: allPositions(world), olderPuts: putsSoFar(world) };
   const last = Math.max(highestDecided(world), observe(world, receiver)?.log?.lastIndex ?? 0);
   return earlier !== null && 'index' in earlier && earlier.index <= last
     ? earlier
@@ -40,13 +38,17 @@ export function goalAfterCommand(world: World, receiver: number, earlier: Goal |
 
 /** Single-decree consensus rightly stops after one decision, so that one is enough in the end. */
 export function goalAtDeadline(world: World, goal: Goal): Goal {
-  return 'old' in goal && allPositions(world).size === 1 ? { old: new Set() } : goal;
+  const hasSnapshot = world.nodes.some(
+    ({ index }) => Number(fieldOf(world, index, 'compacted')) > 1,
+  );
+  const isSingle = 'old' in goal && allPositions(world).size === 1 && !hasSnapshot;
+  return isSingle ? { old: new Set() } : goal;
 }
 
 export function hasReached(world: World, node: number, goal: Goal): boolean {
   if ('index' in goal) return (observe(world, node)?.decided ?? 0) >= goal.index;
   return decisionsOf(world, node).some(
-    ([position, value]) => !goal.old.has(position) && !(goal.skipsOlderPuts && isOlderPut(value)),
+    ([position, value]) => !goal.old.has(position) && goal.olderPuts?.has(putText(value)) !== true,
   );
 }
 
@@ -61,9 +63,21 @@ export function reachOf(world: World, node: number): number {
   return positions.reduce((most, one) => Math.max(most, one), compacted > 0 ? compacted : -1);
 }
 
-/** A class may encode its keys, so only the one-letter keys of a search count as older. */
-function isOlderPut(value: unknown): boolean {
-  return isObject(value) && value['type'] === 'put' && /^[w-z]$/.test(String(value['key']));
+/** Those of clients are left out. They go on during the check, so one like them may be new. */
+function putsSoFar({ struck, clients }: World): Set<string> {
+  const puts = new Set<string>();
+  for (let link = struck; link !== null && clients.length === 0; link = link.before) {
+    const fault = link.action as Fault;
+    const isPut = fault.kind === 'request' && fault.command.type === 'put';
+    if (isPut && !isProbe(fault)) puts.add(putText(fault.command));
+  }
+  return puts;
+}
+
+/** Empty for any other value, such as a command that the class has encoded. */
+function putText(value: unknown): string {
+  if (!isObject(value) || value['type'] !== 'put') return '';
+  return JSON.stringify([value['key'], value['value']]);
 }
 
 /**

@@ -2,13 +2,12 @@
  * Bounded liveness of an idle cluster: its members learn what the leader has decided. A new command
  * would repair a member that has missed a message which is sent only once, so none is sent.
  */
-import { IDLE_LAG, noteOutcome, stopsAt } from '../../engine/index.ts';
+import { IDLE_LAG, noteOutcome, stopsAt, TIMEOUT_UNSTATED } from '../../engine/index.ts';
 import type { Finding, Invariant, Monitor, World } from '../../engine/index.ts';
 import { activePartitions, observe, resolveNodes } from '../../faults/index.ts';
 import { showsDecisions } from '../monitors/core-progress.ts';
-import { unitUs } from './commands.ts';
 import { hasLog, reachOf } from './goal.ts';
-import { patienceUs, type Since } from './patience.ts';
+import { patienceOf, unitUs, type Patience, type Since } from './patience.ts';
 import { factOf, foremostIn, runningIn, runningMembers } from './standing.ts';
 
 export const IDLE_PROGRESS = 'liveness/idle-members-catch-up';
@@ -36,9 +35,10 @@ export function idleDeadlineUs(world: World): number {
   return UNITS * unitUs(world);
 }
 
-/** The same, or more for nodes with long timers. Infinity if no check can wait for those. */
-export function idlePatienceUs(world: World, since: Since): number {
-  return Math.max(idleDeadlineUs(world), patienceUs(world, runningIn(world), since, UNITS));
+/** The same, or more for nodes with long timers. */
+export function idlePatience(world: World, since: Since): Patience {
+  const ofTimers = patienceOf(world, runningIn(world), since, UNITS);
+  return typeof ofTimers === 'number' ? Math.max(idleDeadlineUs(world), ofTimers) : ofTimers;
 }
 
 /** Members are compared with the leader, or without a log with the node that knows most. */
@@ -99,12 +99,7 @@ class IdleMembers implements Monitor {
     this.follow(world, laggingMembers(world, node, isLoaded ? this.mark.reach : undefined), since);
     const deadlineUs = idleDeadlineUs(world);
     const stuck = [...this.lags].find(([, lag]) => world.now - lag.since > deadlineUs);
-    if (stuck !== undefined) {
-      const allowedUs = idlePatienceUs(world, this.calmSince);
-      return world.now - stuck[1].since > allowedUs
-        ? this.report(world, node, stuck[0], allowedUs)
-        : null;
-    }
+    if (stuck !== undefined) return this.whileStuck(world, node, ...stuck);
     const hasWaited = world.now - this.mark.since > deadlineUs;
     this.judged = this.lags.size === 0 && (isLoaded || hasWaited || isSettled(world, node));
     return null;
@@ -137,6 +132,20 @@ class IdleMembers implements Monitor {
       return [member, { reach, lastIndex, since: isFirstLook ? firstLookAt : world.now }];
     });
     this.lags = new Map(lags);
+  }
+
+  private whileStuck(world: World, ahead: number, member: number, lag: Lag): Finding | null {
+    const patience = idlePatience(world, this.calmSince);
+    if (patience === 'backoff') return null;
+    if (patience !== 'unknown') {
+      return world.now - lag.since > patience ? this.report(world, ahead, member, patience) : null;
+    }
+    if (!this.fails || stopsAt(world.config, TIMEOUT_UNSTATED, IDLE_PROGRESS)) {
+      return this.report(world, ahead, member, idleDeadlineUs(world));
+    }
+    this.judged = true;
+    noteOutcome(world, { invariant: IDLE_PROGRESS, outcome: 'stalled', cause: TIMEOUT_UNSTATED });
+    return null;
   }
 
   private report(world: World, ahead: number, member: number, deadlineUs: number): Finding | null {

@@ -1,6 +1,6 @@
 /** Bounded liveness of a class: after the faults, its members decide a new command. */
 import { isUnnamed, LONG_TIMER, noteOutcome, STALL_EXCUSED } from '../../engine/index.ts';
-import { STALLED, stopsAt, UnderSearch } from '../../engine/index.ts';
+import { STALLED, stopsAt, TIMEOUT_UNSTATED, UnderSearch } from '../../engine/index.ts';
 import type { Fact, FaultAction, Finding, Invariant, RunFact, World } from '../../engine/index.ts';
 import {
   decidersOf,
@@ -12,13 +12,14 @@ import {
   type Fault,
 } from '../../faults/index.ts';
 import { CLUSTER_PROGRESS, isMemberCheck, MEMBER_PROGRESS, PROGRESS_AFTER_LIES } from './checks.ts';
-import { unitUs, WAITS, waitUs, type Paced } from './commands.ts';
+import { WAITS, waitUs, type Paced } from './commands.ts';
 import { goalAfterCommand, goalAtDeadline, hasReached, holeOf, sharedHole } from './goal.ts';
 import { hasLog, hasOnlyElected, type Goal } from './goal.ts';
-import { affordableUs, patienceUs, timersOf, type Since } from './patience.ts';
+import { affordableUs, patienceOf, timersOf, unitUs } from './patience.ts';
+import type { Patience, Since } from './patience.ts';
 import { decidedBy, factOf, foremostIn, runningIn, runningMembers } from './standing.ts';
 
-const NO_PROGRESS = 'no progress';
+export const NO_PROGRESS = 'no progress';
 
 /** The deadline, in timeouts. `WAITS` adds up to about as many units. */
 const TIMEOUTS = 20;
@@ -31,10 +32,6 @@ const MAY_WAIT: Fact = {
   text:
     'a replica of PBFT rightly waits if it has left its view alone; ' +
     `to allow that, name ${CLUSTER_PROGRESS} in place of this check`,
-};
-
-const ASSUMES_MAJORITY: Fact = {
-  text: 'a majority is running; if the class needs more nodes, as PBFT may, observe `quorum`',
 };
 
 export const everyMemberDecides: Invariant = {
@@ -144,27 +141,32 @@ class MemberProgress implements Paced {
   }
 
   private needsMoreTime(world: World): boolean {
-    const neededUs = isEndOfSchedule(world) ? 0 : this.neededUs(world);
-    if (neededUs <= Math.max(TIMEOUTS * unitUs(world), world.now - this.since.at)) return false;
-    if (neededUs < Infinity) {
-      this.overtimeUs = 1000 * Math.ceil(neededUs / TIMEOUTS / 1000);
+    const needed = isEndOfSchedule(world) ? 0 : this.patience(world);
+    if (typeof needed === 'number') {
+      if (needed <= Math.max(TIMEOUTS * unitUs(world), world.now - this.since.at)) return false;
+      this.overtimeUs = 1000 * Math.ceil(needed / TIMEOUTS / 1000);
       return true;
     }
-    if (stopsAt(world.config, STALL_EXCUSED, this.id)) return false;
-    noteOutcome(world, { invariant: this.id, outcome: 'excused', cause: LONG_TIMER });
+    const { id: invariant } = this;
+    const isBackoff = needed === 'backoff';
+    if (stopsAt(world.config, isBackoff ? STALL_EXCUSED : TIMEOUT_UNSTATED, invariant))
+      return false;
+    if (isBackoff) noteOutcome(world, { invariant, outcome: 'excused', cause: LONG_TIMER });
+    else noteOutcome(world, { invariant, outcome: 'stalled', cause: TIMEOUT_UNSTATED });
     this.hasGivenUp = true;
     return true;
   }
 
   /** The time since the first command that the timeouts of the nodes may take. */
-  private neededUs(world: World): number {
+  private patience(world: World): Patience {
     // PBFT is past its f faulty primaries after f + 1 views.
     const views = this.allowsWaiting ? Math.floor((world.nodes.length - 1) / 3) + 1 : TIMEOUTS;
     // Each view takes an event, so only a lie can have led to a later one, and to its long timers.
     const reachable = this.id === PROGRESS_AFTER_LIES ? this.since.event : Infinity;
     const lastView = Math.min(this.firstView, reachable) + views;
     const waiting = runningIn(world).filter((node) => viewOf(world, node) <= lastView);
-    const ofTimers = patienceUs(world, waiting, this.since, TIMEOUTS);
+    const ofTimers = patienceOf(world, waiting, this.since, TIMEOUTS);
+    if (typeof ofTimers !== 'number') return ofTimers;
     // A class may count a timeout in ticks, or compare it with the clock at each. It has then
     // backed off at most by the time that the run has lasted.
     const mayCount = timersOf(world, waiting).some((one) => this.allowsWaiting || one.isRoutine);
@@ -188,7 +190,6 @@ class MemberProgress implements Paced {
     const facts = world.nodes.map(({ index }) => factOf(world, index));
     if ('old' in goal && mayBePbft(world, stuck) && lateUnlessEnough(world, goal).length === 0)
       facts.push(MAY_WAIT);
-    if ('old' in goal && key === NO_PROGRESS && mayLackQuorum(world)) facts.push(ASSUMES_MAJORITY);
     return { message, key, facts };
   }
 
@@ -252,16 +253,6 @@ function mayStayBehind(world: World): boolean {
 function mayBePbft(world: World, node: number): boolean {
   const size = world.nodes.length;
   return size >= 4 && 3 * (observe(world, node)?.quorum ?? size) >= 2 * size;
-}
-
-/** Whether some nodes are down, and the class does not say how many it needs. */
-function mayLackQuorum(world: World): boolean {
-  const running = runningIn(world);
-  const isUnstated = running.every((node) => {
-    const seen = observe(world, node);
-    return (seen?.quorum ?? seen?.electorates) === undefined;
-  });
-  return isUnstated && running.length < world.nodes.length;
 }
 
 function lateMembers(world: World, goal: Goal, isExcused?: (node: number) => boolean): number[] {

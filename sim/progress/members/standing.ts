@@ -32,9 +32,10 @@ export function factOf(world: World, index: number): Fact {
   if (seen === null) return { text: `${node} is down`, node };
   const { role, epoch, decided, log } = seen;
   const view = world.protocol.epochName === 'view' ? `, and is in view ${epoch}` : '';
+  const recovers = seen.recovering === true ? '; it is still recovering' : '';
   const text =
     log === null
       ? `${node} has ${decided} ${decided === 1 ? 'decision' : 'decisions'}${view}`
       : `${node} is ${role} in term ${epoch}, committed ${decided} of ${log.lastIndex}`;
-  return { text, node };
+  return { text: text + recovers, node };
 }

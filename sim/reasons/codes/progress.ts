@@ -10,6 +10,23 @@ export const progressRows = {
     grade: 'thin',
     isAboutStep: true,
   },
+  'quorum-unstated': {
+    message: [
+      '{invariant} saw a stall in {runs} of the runs while some nodes stayed down, but the others',
+      'may be no quorum, because they decide nothing in a new cluster either;',
+      'return both `quorum` and `electorates: [voters]` from `observe`',
+    ],
+    grade: 'untested',
+    isAboutStep: true,
+  },
+  'timeout-unstated': {
+    message: [
+      '{invariant} saw a stall in {runs} of the runs, but a long timeout might end it;',
+      'return `electionTimeoutMs` from `observe`: the longest time that a node waits for another',
+    ],
+    grade: 'untested',
+    isAboutStep: true,
+  },
   'progress-check-cut': {
     meaning: [
       'a limit on events ended a check of progress before its deadline, as a stall that floods ' +

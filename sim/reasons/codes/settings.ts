@@ -75,6 +75,13 @@ export const settingRows = {
     ],
     grade: 'note',
   },
+  'timeline-empty': {
+    meaning: [
+      'in a scenario, `faults: []` is an empty timeline, so a search injects the default faults',
+      'delete the key to keep them, or write `faults: {}` for none',
+    ],
+    grade: 'note',
+  },
   'regions-unused': {
     message: [
       'regions change nothing here, because every link has the same latency;',

@@ -279,6 +279,8 @@ export const scenarioSchema = z
 export type Scenario = z.output<typeof scenarioSchema> & {
   /** Its `faults` is a fault model, now in `allowed_faults`: a single run draws its timeline. */
   readonly drawsFaults?: true;
+  /** It states `faults: []`, and no fault model. */
+  readonly hasEmptyTimeline?: true;
   /** Its programs may use UDP, which adds to the default faults. */
   readonly maySendDatagrams?: true;
   /** Its `shows` is a question, for which a search finds a witness. */

@@ -3,6 +3,7 @@
  * all other messages are held.
  */
 import { leftOf } from '../../engine/index.ts';
+import { isNeededForRecovery } from '../../faults/index.ts';
 import { Stage } from '../attack/stage.ts';
 import { Elections } from './elections.ts';
 import { deliver, holdAll } from './held.ts';
@@ -136,6 +137,7 @@ export class Reigns {
     const { world } = driver;
     const isAllowed = leftOf(world, 'crashes') > 0 && leftOf(world, 'restarts') > 0;
     if (!isAllowed || this.crashesLeft === 0 || world.isByzantine(node)) return;
+    if (isNeededForRecovery(world, node)) return;
     this.crashesLeft--;
     const nodes = [world.nodeIds[node] as string];
     driver.inject({ kind: 'crash', nodes });

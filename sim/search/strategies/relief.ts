@@ -19,7 +19,12 @@ import {
   showsDecisions,
   type Wish,
 } from '../../progress/index.ts';
-import { isLeaderless, resolveNodes, type RequestFault } from '../../faults/index.ts';
+import {
+  isLeaderless,
+  isNeededForRecovery,
+  resolveNodes,
+  type RequestFault,
+} from '../../faults/index.ts';
 import { Dice } from '../attack/dice.ts';
 import { setConditions } from '../conditions.ts';
 import { passesLastEpoch } from '../last-epoch.ts';
@@ -209,7 +214,8 @@ class Relief extends Dice {
   private takeAway(node: number, kind: 'isolate' | 'crash'): boolean {
     const { world, scope } = this;
     const mayReturn = leftOf(world, 'restarts') > 0 && leftOf(world, 'crashes') > 1;
-    const mayCrash = mayReturn && this.crashes < 2 * scope.crashes;
+    const mayCrash =
+      mayReturn && this.crashes < 2 * scope.crashes && !isNeededForRecovery(world, node);
     if (kind === 'crash' ? !mayCrash : scope.partitions === 0) return false;
     if (kind === 'crash') {
       this.crashes++;

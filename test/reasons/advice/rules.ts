@@ -1,5 +1,5 @@
 /** The advice about rules and invariants that had nothing to judge. */
-import { sequencer, waitingForHours } from '../../classes/sequencer.ts';
+import { needingAll, sequencer, waitingForHours } from '../../classes/sequencer.ts';
 import { rollCall } from '../../pipeline/table/corrected-subjects.ts';
 import { tickets } from '../../pipeline/table/sources.ts';
 import { APP, IDLE, RAFT, run, search, type Example } from '../example.ts';
@@ -86,6 +86,16 @@ export const ofRules: Advice = {
         { ...OWN, options: { flaw: 'forgets-n3' }, skip: ['liveness/every-member-decides'] },
         own(sequencer),
       ),
+    ),
+  ],
+  'timeline-empty': 'names its cause',
+  'quorum-unstated': [
+    gone('with both', search(48, OWN, own(needingAll.replace('electorates', 'quorum: 3, $&')))),
+  ],
+  'timeout-unstated': [
+    gone(
+      'with `electionTimeoutMs`',
+      search(24, OWN, own(waitingForHours.replace('({ decisions', '$&, electionTimeoutMs: 300'))),
     ),
   ],
   'progress-left-open': [

@@ -1,5 +1,5 @@
 /** Protocols, classes and state machines of a user's own. */
-import { sequencer, waitingForHours } from '../../classes/sequencer.ts';
+import { needingAll, sequencer, waitingForHours } from '../../classes/sequencer.ts';
 import { ALWAYS_LYING, BAD_SEAL, claiming, withLie } from '../../classes/signer.ts';
 import { rollCall } from '../../pipeline/table/corrected-subjects.ts';
 import { tickets } from '../../pipeline/table/sources.ts';
@@ -93,6 +93,9 @@ export const ofModules: Examples = {
     ),
   ),
   'progress-stalled': search(24, { ...OWN, options: { flaw: 'forgets-n3' } }, own(sequencer)),
+  'timeline-empty': search(2, { ...OWN, faults: [] }, own(sequencer)),
+  'quorum-unstated': search(48, OWN, own(needingAll)),
+  'timeout-unstated': search(24, OWN, own(waitingForHours)),
   'progress-left-open': search(48, OWN, own(waitingForHours)),
   'idle-member-stays-behind': search(100, OWN, own(learningLazily)),
   'progress-check-cut': search(24, OWN, own(floodingStall)),
