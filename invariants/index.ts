@@ -1,6 +1,7 @@
 /** The building blocks that the invariants of several protocols share. */
 export { acknowledgedSurvives, describeAt, isSameEntry } from './acknowledged.ts';
 export { agreement, frozenAgreement, type AgreementOptions, type Decisions } from './agreement.ts';
+export { CatchUp, type Following, type Member } from './catch-up.ts';
 export { earlyWarning, peersToCheck, syncedBy, warning } from './early-warning.ts';
 export { NOT_STORED, notStored, suspicionsOf, type Suspecting } from './not-stored.ts';
 export { ask, hooksOf, type Hooks } from './hooks.ts';

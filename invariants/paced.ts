@@ -35,7 +35,7 @@ interface Link {
   readonly probes: number;
   /** Those with entries, less one for each heartbeat and for each entry that it has gained. */
   readonly appends: number;
-  /** The lowest `after` since it last gained an entry. A message that goes lower is a repair. */
+  /** The lowest `after` since the last gain or heartbeat. A message that goes lower is a repair. */
   readonly lowest: number;
 }
 
@@ -136,7 +136,9 @@ function hasQueue(world: WorldView): world is World {
 function afterHeartbeat(link: Link): Link {
   const { probes, appends } = link;
   if (probes + appends === 0) return link;
-  return { ...link, probes: Math.max(0, probes - 1), appends: Math.max(0, appends - 1) };
+  // The probe that follows a heartbeat may be refused, so one more repair may begin.
+  const lowest = Infinity;
+  return { ...link, probes: Math.max(0, probes - 1), appends: Math.max(0, appends - 1), lowest };
 }
 
 /** The match falls only if the receiver was removed, and has been added again. */

@@ -70,3 +70,16 @@ export function innerTimeouts(
     .flatMap(({ raft, facts }) => raftEntry.timeouts?.(raft, facts) ?? [])
     .map((timeout) => ({ ...timeout, option: `raft.${timeout.option}` }));
 }
+
+/**
+ * The checks that each of the `chosen` mutants names. Many bugs hit a single member on the way to
+ * their harm, and a check of that member would hide the harm that the mutant is to show.
+ */
+export function sparingMutants(
+  checks: readonly string[],
+  all: readonly Mutant[],
+  chosen: readonly string[],
+): string[] {
+  const active = all.filter(({ id }) => chosen.includes(id));
+  return checks.filter((check) => active.every(({ violates }) => violates.includes(check)));
+}

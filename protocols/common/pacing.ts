@@ -50,7 +50,12 @@ export function earnAppends(pacing: Pacing, gained: number): void {
   if (backedTo !== undefined) delete pacing.backedTo;
 }
 
-/** Each heartbeat allows one more probe. */
+/**
+ * Each heartbeat allows one more probe. Once the appends are spent, it also allows the resend that
+ * a refusal of this probe asks for. The two would otherwise compete, and no repair could finish.
+ */
 export function earnProbe(pacing: Pacing): void {
-  if (pacing.probes !== undefined && pacing.probes > 0) pacing.probes--;
+  const { probes = 0, appends = 0 } = pacing;
+  if (probes > 0) pacing.probes = probes - 1;
+  if (appends >= APPENDS_IN_ADVANCE) delete pacing.backedTo;
 }

@@ -5,7 +5,7 @@ import type {
   StatedPromises,
   Timeout,
 } from '../../sim/scenario/index.ts';
-import { further } from './invariants/index.ts';
+import { further, ofHonestNodes } from './invariants/index.ts';
 import type { MultiPaxosOptions } from './options.ts';
 import { paperRules } from './rules.ts';
 
@@ -25,10 +25,14 @@ const ROUND_TRIPS = 2;
 
 export function promises(options: MultiPaxosOptions, facts: ClusterFacts): StatedPromises {
   const level = options.reads === 'local' && ({ consistency: 'nothing' } as const);
-  if (!doQuorumsOverlap(options, facts)) return { ...level, atRisk: NEED_OVERLAP, progress: false };
+  const waived = facts.byzantine ? ofHonestNodes.map(({ id }) => id) : [];
+  if (!doQuorumsOverlap(options, facts)) {
+    return { ...level, waived, atRisk: NEED_OVERLAP, progress: false };
+  }
   return {
     ...level,
-    kept: further.map(({ id }) => id),
+    waived,
+    kept: facts.byzantine ? [] : further.map(({ id }) => id),
     progress: hasTimeForCampaigns(options, facts) && keepsItsLeader(options, facts),
   };
 }

@@ -5,10 +5,13 @@ import type {
   StatedPromises,
   Timeout,
 } from '../../sim/scenario/index.ts';
+import { sparingMutants } from '../common/entry.ts';
 import { executedOnce } from './invariants/agreement.ts';
+import { replicasCatchUp, restartPrepares } from './invariants/catch-up.ts';
 import { liveness } from './invariants/liveness.ts';
 import { LEAST_TIMEOUT_MS, TIMEOUTS } from './invariants/progress.ts';
 import { everyClientServed } from './invariants/served.ts';
+import { pbftMutants } from './mutants/index.ts';
 import { requestMs, type PbftOptions } from './options.ts';
 import { faultsTolerated } from './state.ts';
 
@@ -17,16 +20,21 @@ const STATUS_ROUNDS = 8;
 /** Eight doublings leave four for faulty primaries. */
 const MOST_GROWTH = 256;
 
-export function promisesWith(options: PbftOptions, facts: ClusterFacts): StatedPromises {
+export function promisesWith(
+  options: PbftOptions,
+  facts: ClusterFacts,
+  mutants: readonly string[],
+): StatedPromises {
   // A retry takes effect again, and a replica cannot tell that it was served. The history is
   // linearizable up to the first such retry, and default clients go on checking that.
   if (!options.deduplicate) return { atRisk: [executedOnce.id], progress: false };
   // §5.2: a faulty backup can relay a request whose MAC only the primary accepts. If its client
   // does not retry, no backup learns of the request.
   const mayDamageMacs = options.authenticators === true && facts.byzantine;
+  const ofOneReplica = [replicasCatchUp.id, restartPrepares.id];
   return {
     atRisk: mayDamageMacs ? [liveness.id] : [],
-    kept: [everyClientServed.id],
+    kept: [everyClientServed.id, ...sparingMutants(ofOneReplica, pbftMutants, mutants)],
     progress: recoversInTime(options, facts),
   };
 }

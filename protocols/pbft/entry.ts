@@ -77,7 +77,8 @@ export const pbftEntry: ProtocolEntry = {
   optionWarnings: (written, facts) =>
     doubtsAbout(options(written, facts, []), facts).filter(({ option }) => option in written),
   timeouts: (written, facts) => timeouts(written, options(written, facts, []), facts),
-  promises: (written, facts) => promisesWith(options(written, facts, []), facts),
+  promises: (written, facts, mutants = []) =>
+    promisesWith(options(written, facts, []), facts, mutants),
   // Frequent checkpoints and one request per batch expose bugs in fewer events.
   searchOptions: (needs) => ({
     checkpoint_interval: 2,

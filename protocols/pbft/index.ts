@@ -7,7 +7,7 @@ import { executeCommitted, executeTentatively } from './execution.ts';
 import { MessageLog } from './message-log.ts';
 import { describeMessage, type PbftEffects, type PbftMessage, type PbftTimer } from './messages.ts';
 import { noteKinds } from './note-kinds.ts';
-import { onNewView } from './new-view.ts';
+import { onNewView, resumePrepares } from './new-view.ts';
 import { advanceSlot, onPrePrepare, onVote, propose } from './normal-case.ts';
 import type { PbftOptions } from './options.ts';
 import { answerReads } from './read-only.ts';
@@ -65,6 +65,7 @@ export function pbft(given: PaperRules, steps: Steps): Pbft {
       const state = initialState(rules, durable, options, effects);
       if (durable === null) return state;
       // Resume from the persisted state. A cluster of one will get no further messages.
+      resumePrepares(rules, state, effects);
       for (const { sequence } of state.slots.list) advanceSlot(rules, state, sequence, effects);
       recallVotes(rules, state, effects);
       if (state.target !== null) fetchState(state, effects);

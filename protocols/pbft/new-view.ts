@@ -204,6 +204,16 @@ function enterView(
   for (const prePrepare of early) onPrePrepare(rules, state, prePrepare, effects);
 }
 
+/** After a restart. A crash may have come between the view's first write and the prepares. */
+export function resumePrepares(rules: PbftRules, state: PbftState, effects: PbftEffects): void {
+  const { view, isActive, self, slots } = state;
+  if (!isActive || isPrimary(state)) return;
+  for (const { prePrepare, batch, prepares } of slots.list) {
+    if (prePrepare?.view !== view || prepares.some(({ replica }) => replica === self)) continue;
+    acceptOrder(rules, state, prePrepare, batch, effects);
+  }
+}
+
 /** §4.4: min-s may be a checkpoint that this replica knows nothing of, or has not reached. */
 function startFrom(
   rules: PbftRules,

@@ -4,10 +4,14 @@
  */
 import { PROBE_US, PROBES } from '../../sim/progress/index.ts';
 import type { ClusterFacts, StatedPromises } from '../../sim/scenario/index.ts';
+import { sparingMutants } from '../common/entry.ts';
 import { resolvedOptions } from './entry-options.ts';
+import { followersCatchUp } from './invariants/followers-catch-up.ts';
+import { ofHonestServers } from './invariants/index.ts';
 import { defaultElectionTimeouts } from './invariants/liveness.ts';
 import { boundedProbes } from './invariants/probes.ts';
 import { redirectExpires } from './invariants/redirect.ts';
+import { raftMutants } from './mutants/index.ts';
 import { roundTripMsOf, type RaftOptions } from './options.ts';
 
 /** The longest backlog and the largest snapshot for which progress is promised. */
@@ -18,6 +22,7 @@ const SNAPSHOT_CHARACTERS = 32_768;
 export function raftPromises(
   written: Readonly<Record<string, unknown>>,
   facts: ClusterFacts,
+  mutants: readonly string[] = [],
 ): StatedPromises {
   const options = resolvedOptions(written, facts);
   const roundTripMs = roundTripMsOf(facts.latencyMs, facts.syncMs);
@@ -27,10 +32,12 @@ export function raftPromises(
       : keepsLeader(options, roundTripMs) &&
         resolvesSplitVotes(options, roundTripMs, facts.nodes) &&
         catchesUp(options, roundTripMs);
+  const ofOneFollower = sparingMutants([followersCatchUp.id], raftMutants, mutants);
+  const kept = [redirectExpires.id, boundedProbes.id, ...ofOneFollower];
   return {
     progress,
     survivesLastingCut: options.preVote && options.checkQuorum,
-    kept: [redirectExpires.id, boundedProbes.id],
+    ...(facts.byzantine ? { waived: ofHonestServers.map(({ id }) => id) } : { kept }),
     ...(options.reads === 'local' && { consistency: 'nothing' }),
   };
 }

@@ -1,6 +1,7 @@
 /** Registers Raft for scenarios: its options, invariants and mutants. */
 import { promotesLearner, snapshotSuffices } from './invariants/catching-up.ts';
 import { countingWarnings } from './invariants/counting.ts';
+import { followersCatchUp } from './invariants/followers-catch-up.ts';
 import { internal, raftInvariants } from './invariants/index.ts';
 import { boundedProbes } from './invariants/probes.ts';
 import { redirectExpires } from './invariants/redirect.ts';
@@ -36,7 +37,7 @@ export const raftEntry: ProtocolEntry = {
   weakenedBy: ['reads'],
   promises: raftPromises,
   invariants: [...raftInvariants, ...countingWarnings, promotesLearner, snapshotSuffices],
-  unpromised: [redirectExpires, boundedProbes],
+  unpromised: [redirectExpires, boundedProbes, followersCatchUp],
   promisesProgress: true,
   internal: internal.map(({ id }) => id),
   mutants: raftMutants.map((mutant) => mutantEntry('raft', mutant, mutant.options)),

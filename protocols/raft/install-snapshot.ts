@@ -6,7 +6,7 @@ import * as notes from './notes.ts';
 import { baseConfiguration, followSnapshot } from './membership/log.ts';
 import { ensureFlow, probeFrom } from './flow.ts';
 import { followLeader } from './append-entries.ts';
-import { mayFollowUp, sendAppendEntries } from './replication.ts';
+import { mayFollowUp, noteResponse, sendAppendEntries } from './replication.ts';
 import type { RaftRules } from './rules.ts';
 import { sendSnapshot } from './snapshot.ts';
 import { noteTruncation, noteWrite, waitForDisk } from './storage.ts';
@@ -116,7 +116,7 @@ export function onInstallSnapshotReply(
   const progress = state.progress[from];
   if (state.role !== 'leader' || progress === undefined) return;
   if (!rules.countsSnapshotReply(state, message.term)) return;
-  progress.active = true;
+  noteResponse(state, from, progress, effects);
   if (message.done) {
     const before = progress.matchIndex;
     progress.snapshot = null;

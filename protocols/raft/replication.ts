@@ -172,9 +172,20 @@ export function onAppendEntriesReply(
   if (state.role !== 'leader' || progress === undefined) return;
   if (!rules.countsAppendReply(state, reply.term)) return;
   recordRoundReply(rules, state, from, reply, effects);
-  progress.active = true;
+  noteResponse(state, from, progress, effects);
   if (reply.success) onSuccess(rules, state, from, progress, reply, effects);
   else onRefusal(rules, state, from, progress, reply, effects);
+}
+
+/** CheckQuorum and the promotion of a learner need to know that a server is alive. */
+export function noteResponse(
+  state: RaftState,
+  from: NodeId,
+  progress: Progress,
+  effects: RaftEffects,
+): void {
+  progress.active = true;
+  if (configurationOf(state).learners.includes(from)) progress.respondedAt = effects.now();
 }
 
 function onSuccess(

@@ -18,6 +18,8 @@ export interface Progress extends Pacing {
   matchIndex: number;
   /** Whether the server has responded since the last CheckQuorum check. */
   active: boolean;
+  /** For a learner: when it last responded, by the leader's clock, in milliseconds. */
+  respondedAt?: number;
   snapshot: Outgoing | null;
   /** Set from the start of a snapshot until a compaction finds that the server lacks nothing. */
   isCatchingUp?: true;

@@ -15,7 +15,8 @@ export function suspiciousSteps(tally: Readonly<Tally>): Reason[] {
     .slice(0, MOST_EXCEPTIONS)
     .map(({ program, exception }) => reason('unhandled-exception', { program, exception }));
   const unstored = tally['counted-not-stored'] ? [reason('counted-not-stored', {})] : [];
-  return [...steps, ...unstored, ...exceptions];
+  const overloaded = tally['link-overloaded'] ? [reason('link-overloaded', {})] : [];
+  return [...steps, ...unstored, ...overloaded, ...exceptions];
 }
 
 /** By suspicion that only other voters or quorums can explain, the check that has it. */

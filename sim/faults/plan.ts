@@ -107,16 +107,22 @@ export class Plan implements Director {
   }
 }
 
+/** On a slower network, partitions grow with the latency, so that some outlast an election. */
+const FAST_LATENCY_MS = 100;
+/** A length in microseconds is one draw, which has 31 bits. */
+const MOST_SCALE = 400;
+
 /**
  * Implements `partition_probability` (0 to 1): the probability per virtual second that a partition
  * of random shape and length begins, if none is active.
  */
-export function randomPartitions(probability: number): PlannedFault {
+export function randomPartitions(probability: number, latencyMs = 0): PlannedFault {
+  const scale = Math.min(MOST_SCALE, Math.max(1, latencyMs / FAST_LATENCY_MS));
   return {
     fault: { kind: 'random-partition' },
     perSecondPpm: Math.round(probability * 1_000_000),
-    leastUs: 200_000,
-    mostUs: 5_000_000,
+    leastUs: Math.round(200_000 * scale),
+    mostUs: Math.round(5_000_000 * scale),
   };
 }
 

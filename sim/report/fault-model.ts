@@ -56,15 +56,32 @@ export function faultModelNote(trace: Trace): string | null {
   return noteOn(trace.header.protocol, excessIn(trace));
 }
 
+type Covered = { readonly hits?: Readonly<Record<string, number>> };
+
 /** Without this note, a pass would look like a promise. */
-export function passedFaultModelNote(
+export function passedFaultModelNote(scenario: Scenario, covered: Covered): string | null {
+  const excess = excessAmong(scenario, covered);
+  const note = noteOn(scenario.protocol, excess);
+  if (note === null || excess !== 'lies') return note;
+  return `${note} To find such a failure, run \`schism search\` on the scenario, with enough \`--runs\`.`;
+}
+
+/** The note for many runs, of which some have violated these invariants. */
+export function failedFaultModelNote(
   scenario: Scenario,
-  { hits = {} }: { readonly hits?: Readonly<Record<string, number>> },
+  covered: Covered,
+  invariants: readonly string[],
 ): string | null {
+  const { protocol } = scenario;
+  if (!invariants.some((id) => isPromisedBy(protocol, id))) return null;
+  return noteOn(protocol, excessAmong(scenario, covered));
+}
+
+function excessAmong(scenario: Scenario, { hits = {} }: Covered): Excess | null {
   const { protocol, cluster_config: cluster } = scenario;
   const { named, drawn } = liarsIn(scenario);
   const areTooMany = 3 * Math.max(named.length, drawn) >= cluster.nodes;
-  return noteOn(protocol, excessOf(protocol, Object.keys(hits), areTooMany));
+  return excessOf(protocol, Object.keys(hits), areTooMany);
 }
 
 function noteOn(protocol: string, excess: Excess | null): string | null {

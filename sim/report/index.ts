@@ -21,5 +21,6 @@ export {
   areOutsideFaultModel,
   faultModelNote,
   isOutsideFaultModel,
+  failedFaultModelNote,
   passedFaultModelNote,
 } from './fault-model.ts';

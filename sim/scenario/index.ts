@@ -130,7 +130,12 @@ export { isWideEntry, mayBeEntryFor } from './wide-entry.ts';
 export { knownEntriesOf } from './known.ts';
 export { knownFailures } from './schema/known.ts';
 export { cutTextWarnings } from './check/cut-texts.ts';
-export { attemptTimeoutMs, defaultAttemptMs } from './prepare/clients.ts';
+export {
+  attemptTimeoutMs,
+  dedupWindowSeconds,
+  defaultAttemptMs,
+  longestRetrySeconds,
+} from './prepare/clients.ts';
 export { DEFAULT_CLIENTS, LATENCIES_PER_OPERATION } from './plain-run.ts';
 export { RunLog } from './run-log.ts';
 export { strictValue } from './schema/strict.ts';

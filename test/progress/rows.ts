@@ -11,6 +11,8 @@ export interface Row {
   readonly source?: string;
   /** The first steps of every scenario. */
   readonly before?: readonly string[];
+  /** It stalls only after steps like these, which a search of a few runs may not take. */
+  readonly needsLag?: true;
   /** A lasting fault that excuses its stall. Default: a long delay. */
   readonly excuse?: object;
   /** The check begins with these commands, which a search sends by itself. */
@@ -74,6 +76,14 @@ const PROBES = Array.from({ length: 60 }, (_, i) => [
 
 export const ROWS: Readonly<Record<string, Row>> = {
   'raft/liveness': builtIn('raft'),
+  'raft/followers-catch-up': {
+    ...builtIn('raft', { options: { snapshot_threshold: 1 }, skip: ['raft/liveness'] }, [
+      'InstallSnapshotReply',
+    ]),
+    needsLag: true,
+    before: ['isolate n4', 'run 3s', 'heal partitions'],
+    excuse: { disk: { nodes: ['n4'], problem: 'slow', by: '20s' } },
+  },
   'multi-paxos/liveness': builtIn('multi-paxos'),
   'multi-paxos/current-acceptors-suffice': builtIn('multi-paxos', {
     skip: ['multi-paxos/liveness'],
@@ -86,6 +96,15 @@ export const ROWS: Readonly<Record<string, Row>> = {
   },
   'pbft/liveness': builtIn('pbft'),
   'pbft/every-client-served': builtIn('pbft', { skip: ['pbft/liveness'] }),
+  'pbft/replicas-catch-up': {
+    ...builtIn(
+      'pbft',
+      { options: { checkpoint_interval: 1 }, skip: ['pbft/liveness', 'pbft/every-client-served'] },
+      ['State'],
+    ),
+    needsLag: true,
+    before: ['isolate n4', 'run 3s', 'heal partitions', 'request n4 put key=x value=1'],
+  },
   'transactions/progress': builtIn('two-phase-commit'),
   'transactions/no-lock-blocks': builtIn('commit-over-raft'),
   'percolator/progress': builtIn('percolator'),

@@ -52,6 +52,7 @@ describe.each(Object.entries(ROWS))('%s', (name, row) => {
   slow('a flooding stall fails, or its limit is told', async () => {
     const limited = { max_events: 2000, schedule: undefined, ...scheduling([...before]) };
     expect(await run('flooding', limited)).toBe('undecided at max_events');
+    if (row.needsLag === true) return;
     expect([violation, 'progress-check-cut']).toContain(await search('flooding', {}, 2));
   });
 

@@ -43,3 +43,8 @@ export const multiPaxosInvariants: readonly Invariant[] = [
 
 /** Further checks of progress, which hold only under the conditions of the protocol's promises. */
 export const further: readonly Invariant[] = [currentAcceptorsSuffice, learnersCatchUp];
+
+/** These assume that every node follows the protocol, so one that lies breaks them at once. */
+export const ofHonestNodes: readonly Invariant[] = multiPaxosInvariants.filter(
+  (one) => ![agreement, logPrefix, liveness].includes(one),
+);

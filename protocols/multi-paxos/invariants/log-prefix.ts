@@ -6,7 +6,7 @@ import type { Finding, NodeId, WorldView } from '../../../sim/engine/index.ts';
 import type { Configuration, Value } from '../messages.ts';
 import type { MultiPaxosState } from '../state.ts';
 import { nodeIdOf, Positions } from '../../../invariants/index.ts';
-import { describeValue, isSameValue, lowestBase } from './cluster.ts';
+import { describeValue, isSameDecision, lowestBase } from './cluster.ts';
 import { paxosInvariant, type Change, type Checker } from './watch.ts';
 
 /** The first value that any node applied in a slot. */
@@ -42,7 +42,9 @@ class LogPrefix implements Checker {
       const first = this.applied.get(slot);
       const second = { value, node, event: world.eventIndex };
       if (first === undefined) this.applied.set(slot, second);
-      else if (!isSameValue(first.value, value)) return differ(world, slot, first, second);
+      else if (!isSameDecision(world, first.value, value)) {
+        return differ(world, slot, first, second);
+      }
     }
     if (chosen.base > (before.chosen?.base ?? 0)) this.applied.forget(lowestBase(world));
     return null;

@@ -34,6 +34,7 @@ export function paxosInvariant(facts: Facts, create: (world: WorldView) => Check
   if (facts.isOnDemand === true) ofChanges.add(facts.id);
   return {
     ...facts,
+    correctOnly: true,
     create: (world) => together(world, [facts]),
     together,
   };

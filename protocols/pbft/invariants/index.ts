@@ -2,6 +2,7 @@
 import type { Invariant } from '../../../sim/engine/index.ts';
 import { acceptanceRules } from './acceptance.ts';
 import { agreement, executedOnce, executedPrefix, validity } from './agreement.ts';
+import { replicasCatchUp, restartPrepares } from './catch-up.ts';
 import {
   certificateKept,
   committedIsPrepared,
@@ -33,8 +34,8 @@ export const internal: readonly Invariant[] = [
   believedIsPrepared,
 ];
 
-/** It holds only under the conditions of the protocol's promises. */
-export const further: readonly Invariant[] = [everyClientServed];
+/** They hold only under the conditions of the protocol's promises. */
+export const further: readonly Invariant[] = [everyClientServed, replicasCatchUp, restartPrepares];
 
 /** In checking order. The first violation ends the run. */
 export const pbftInvariants: readonly Invariant[] = [

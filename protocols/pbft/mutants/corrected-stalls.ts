@@ -9,6 +9,7 @@ import {
   SERVED,
   type PbftMutant,
 } from './mutant.ts';
+import { withoutResumedPrepares } from './unresumed-prepares.ts';
 import { withParkedRequests } from './parked-requests.ts';
 
 /** Outlasts the deadline of the checks, and a client's backoff beyond it. */
@@ -344,6 +345,40 @@ export const correctedStallMutants: readonly PbftMutant[] = [
       latencyMs: 2,
       options: { view_change_ms: 0.5 },
       steps: ['request n1 put x 1', 'run 1200ms'],
+    },
+  },
+  {
+    id: 'pbft-restart-never-prepares',
+    description:
+      'A backup that crashes after the first write of a view takes its stored pre-prepares for ' +
+      'answered ones, and never prepares them.',
+    violates: ['pbft/restart-prepares'],
+    needs: ['crash', 'disk'],
+    minNodes: 4,
+    deep: true,
+    sources: ['Schism 0.15.0'],
+    wrap: withoutResumedPrepares,
+    script: {
+      nodes: 4,
+      syncMs: 1,
+      steps: [
+        'request n1 put x 1',
+        'run 100ms',
+        'crash n1',
+        'request n3 put y 2',
+        'request n4 put y 3',
+        'fire n3 view-change',
+        'fire n4 view-change',
+        'deliver n3 disk',
+        'deliver n4 disk',
+        ...delivered('ViewChange', ['n2<-n3', 'n2<-n4']),
+        'deliver n2 disk',
+        'deliver n2 disk',
+        'deliver n3<-n2 NewView',
+        'deliver n3 disk',
+        'crash n3',
+        'restart n3',
+      ],
     },
   },
 ];

@@ -28,7 +28,8 @@ function checkRefusal(view: WorldView, node: number): Finding | null {
   if (state === null || learner === undefined) return null;
   const nowMs = (world.nodes[node]?.clock.read(world.now) ?? Infinity) / 1000;
   const lagMs = lagOf(state, learner, nowMs);
-  if (lagMs >= PROMPT * (world.options as RaftOptions).electionTimeoutMinMs) return null;
+  const promptMs = PROMPT * (world.options as RaftOptions).electionTimeoutMinMs;
+  if (lagMs >= promptMs || silenceOf(state, learner, nowMs) >= promptMs) return null;
   const leader = nodeIdOf(world, node);
   const text = `${learner} lacks only the committed entries of the last ${Math.ceil(lagMs)} ms`;
   return {
@@ -58,6 +59,11 @@ export function lagOf(
   if (index > commitIndex) return 0;
   const stamp = log.termAt(index) === currentTerm ? log.at(index)?.request?.stamp : undefined;
   return stamp === undefined ? Infinity : nowMs - stamp;
+}
+
+/** The time since a learner's last response. Infinity if there was none. */
+export function silenceOf({ progress }: RaftState, learner: string, nowMs: number): number {
+  return nowMs - (progress[learner]?.respondedAt ?? -Infinity);
 }
 
 export const snapshotSuffices: Invariant = {

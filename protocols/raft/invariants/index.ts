@@ -2,7 +2,9 @@
 import type { Invariant } from '../../../sim/engine/index.ts';
 import { raftProperties } from '../../../invariants/index.ts';
 import { candidacy } from './candidacy.ts';
+import { promotesLearner, snapshotSuffices } from './catching-up.ts';
 import { shipped } from './cluster.ts';
+import { countingWarnings } from './counting.ts';
 import { inflightWindow } from './flow.ts';
 import { lastingVote } from './lasting-vote.ts';
 import { liveness } from './liveness.ts';
@@ -47,3 +49,12 @@ export const internal: readonly Invariant[] = [
 
 /** In checking order. The first violation ends the run. */
 export const raftInvariants: readonly Invariant[] = [...figure3, ...internal, candidacy, liveness];
+
+/** These assume that every server follows the protocol, so one that lies breaks them at once. */
+export const ofHonestServers: readonly Invariant[] = [
+  ...internal,
+  candidacy,
+  ...countingWarnings,
+  promotesLearner,
+  snapshotSuffices,
+];

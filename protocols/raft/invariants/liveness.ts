@@ -41,7 +41,7 @@ export function livenessWithin(electionTimeouts: number): Invariant {
 
 export const liveness = livenessWithin(defaultElectionTimeouts);
 
-function deadlineAfter(electionTimeouts: number): NonNullable<Invariant['deadlineMs']> {
+export function deadlineAfter(electionTimeouts: number): NonNullable<Invariant['deadlineMs']> {
   return (cluster) =>
     timeoutsMs(cluster, electionTimeouts, (cluster.options as RaftOptions).electionTimeoutMaxMs);
 }
@@ -60,7 +60,7 @@ function progressWithin(electionTimeouts: number): Progress {
       if (leader === null) return 'stuck';
       return leader.commitIndex === leader.log.lastIndex ? 'idle' : 'busy';
     },
-    hasFollowing: (world, node) => hasFollowing(world, node) && hasCommittedInTerm(world, node),
+    hasFollowing: isEstablished,
     missing: 'no leader committed a new entry',
     describe,
     explain: raceOfMembers,
@@ -91,6 +91,11 @@ function settledLeader(world: WorldView, marks: readonly Mark[]): RaftState | nu
     if (hasFollowing(world, i)) return state;
   }
   return null;
+}
+
+/** Whether this node leads a majority, and its election is over. */
+export function isEstablished(world: WorldView, node: number): boolean {
+  return hasFollowing(world, node) && hasCommittedInTerm(world, node);
 }
 
 /** Whether this node leads, and reaches a majority in its term. */
@@ -130,7 +135,7 @@ function hasMajorities(
   });
 }
 
-function describe(world: WorldView, node: number): Fact {
+export function describe(world: WorldView, node: number): Fact {
   const name = nodeIdOf(world, node);
   const state = raftState(world, node);
   if (state === null) return { text: `${name} is down`, node: name };

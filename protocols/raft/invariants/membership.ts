@@ -5,7 +5,7 @@ import type { RaftState } from '../state.ts';
 import { plainKey } from '../../../invariants/history/index.ts';
 import { nodeIdOf } from '../../../invariants/index.ts';
 import type { RaftOptions } from '../options.ts';
-import { lagOf } from './catching-up.ts';
+import { lagOf, silenceOf } from './catching-up.ts';
 import { raftInvariant, type Change } from './watch.ts';
 
 export const leaderInConfiguration = raftInvariant(
@@ -94,7 +94,7 @@ function checkPreviousCommitted(
 export const promotion = raftInvariant(
   {
     id: 'raft/promotion',
-    title: 'a learner is promoted only if it lags by less than an election timeout',
+    title: 'a learner is promoted only if it responds, and lags by less than an election timeout',
     source: 'Raft, dissertation, §4.2.1',
   },
   () => ({
@@ -105,11 +105,15 @@ export const promotion = raftInvariant(
       if (role !== 'leader' || !isNew || log.termAt(latest.index) !== currentTerm) return null;
       const { learners = [] } = old?.configuration ?? {};
       const promoted = learners.filter((name) => latest.configuration.voters.includes(name));
-      const nowMs = log.at(latest.index)?.request?.stamp ?? Infinity;
+      const stamp = log.at(latest.index)?.request?.stamp;
+      const nowMs = stamp ?? Infinity;
       const { electionTimeoutMinMs } = world.options as RaftOptions;
       const early = promoted.find((name) => lagOf(state, name, nowMs) >= electionTimeoutMinMs);
-      if (early === undefined) return null;
+      const silent = promoted.find(
+        (name) => stamp !== undefined && silenceOf(state, name, stamp) >= electionTimeoutMinMs,
+      );
       const [leader, event] = [nodeIdOf(world, node), world.eventIndex];
+      if (early === undefined) return silent === undefined ? null : unheard(leader, silent, event);
       const { matchIndex = 0 } = progress[early] ?? {};
       return {
         message: `${leader} promotes ${early} before it has caught up`,
@@ -129,6 +133,14 @@ export const promotion = raftInvariant(
     },
   }),
 );
+
+function unheard(leader: string, learner: string, event: number): Finding {
+  const text = `${leader} has not heard from ${learner} for an election timeout`;
+  return {
+    message: `${leader} promotes ${learner}, which may be down`,
+    facts: [{ text, node: leader, event }],
+  };
+}
 
 export const jointIsLeft = raftInvariant(
   {

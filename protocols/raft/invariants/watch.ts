@@ -105,6 +105,7 @@ export function raftInvariant(
     id,
     title,
     source,
+    correctOnly: true,
     ...(isEarlyWarning === true && { isEarlyWarning }),
     check,
     create: (world) => watchTogether(world, [invariant]),

@@ -62,7 +62,8 @@ function isPromotionTooEarly(
   effects: RaftEffects,
 ): boolean {
   if (type !== 'add' || !configurationOf(state).learners.includes(server)) return false;
-  return !rules.isCaughtUp(state, server, effects.now());
+  const nowMs = effects.now();
+  return !rules.isCaughtUp(state, server, nowMs) || !rules.isResponsive(state, server, nowMs);
 }
 
 function logConfiguration(

@@ -100,6 +100,12 @@ export const membershipRules = {
     return nowMs - lacked.request.stamp < optionsOf(state).electionTimeoutMinMs;
   },
 
+  /** D §4.2.1: a learner that is down lacks nothing while the leader is idle, but cannot vote. */
+  isResponsive: (state: RaftState, server: NodeId, nowMs: number): boolean => {
+    const { respondedAt = -Infinity } = state.progress[server] ?? {};
+    return nowMs - respondedAt < optionsOf(state).electionTimeoutMinMs;
+  },
+
   /**
    * A learner gets no entries before the leader has committed one in its term. It could otherwise
    * have the best log without campaigning, and refuse its vote to a server that has promoted it.

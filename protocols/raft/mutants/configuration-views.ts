@@ -86,7 +86,7 @@ export const configurationViewMutants: readonly RaftMutant[] = [
     needs: ['membership'],
     minNodes: 4,
     sources: ['RedisLabs/raft#12', 'RedisLabs/redisraft#48'],
-    rules: { isCaughtUp: () => true },
+    rules: { isCaughtUp: () => true, isResponsive: () => true },
     options: three,
     requests: [
       { type, learn: 'n4' },

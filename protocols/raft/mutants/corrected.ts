@@ -33,11 +33,24 @@ function forgetting(...fields: readonly (keyof Pacing | 'isCatchingUp')[]) {
     });
 }
 
+/** A heartbeat earns a probe, but not the resend that follows its refusal. */
+function earningOnlyProbes({ onTimer }: Raft): Partial<Raft> {
+  const heartbeat: typeof onTimer.heartbeat = (state, effects, key) => {
+    const before = Object.values(state.progress).map((one) => [one, one.backedTo] as const);
+    onTimer.heartbeat(state, effects, key);
+    for (const [progress, backedTo] of before) {
+      if (backedTo !== undefined) progress.backedTo = backedTo;
+    }
+  };
+  return { onTimer: { ...onTimer, heartbeat } };
+}
+
 /** Writes that follow each other within a round trip. */
 const write = (value: number): string[] => [`request n1 put x ${value}`, 'run 5ms'];
 
 const sources = ['Schism 0.13.0, in its own Raft'];
 const laterSources = ['Schism 0.14.0, in its own Raft'];
+const latestSources = ['Schism 0.15.0, in its own Raft'];
 const seven = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6', 'n7'];
 
 export const correctedMutants: readonly RaftMutant[] = [
@@ -176,6 +189,66 @@ export const correctedMutants: readonly RaftMutant[] = [
         'run 50ms',
         'restart n3',
         ...Array.from({ length: 20 }, (_, i) => write(i)).flat(),
+      ],
+    },
+  },
+  {
+    id: 'pacing-starves-repair',
+    description:
+      'A heartbeat earns one message, but a repair takes two. A follower that has used up the ' +
+      'limit on resends stays behind forever.',
+    violates: ['raft/followers-catch-up', 'raft/liveness'],
+    needs: ['loss'],
+    minNodes: 3,
+    deep: true,
+    sources: latestSources,
+    handlers: earningOnlyProbes,
+    script: {
+      nodes: 3,
+      latencyMs: 5,
+      steps: [
+        'expire n1 election',
+        'run 100ms',
+        // n3 misses one entry, and refuses the next 100.
+        'request n1 put x 0',
+        'drop n3<-n1 AppendEntries +1',
+        ...Array.from({ length: 100 }, (_, i) => `request n1 put x ${i + 1}`),
+        ...Array.from({ length: 100 }, () => 'deliver n3<-n1 AppendEntries +1'),
+        // It also misses all that the leader sends for those refusals.
+        { 'one-way': { from: 'n1', to: ['n3'] } },
+        'run 20ms',
+        'heal partitions',
+        'run 4s',
+      ],
+    },
+  },
+  {
+    id: 'dead-learner-promoted',
+    description:
+      'An idle leader promotes a learner that is down, because it lacks no entry. The cluster ' +
+      'may so lose its quorum.',
+    violates: ['raft/promotion'],
+    needs: ['membership', 'crash'],
+    minNodes: 2,
+    sources: latestSources,
+    rules: { isResponsive: () => true },
+    requests: [
+      { type: 'change-membership', learn: 'n2' },
+      { type: 'change-membership', add: 'n2' },
+    ],
+    options: { members: ['n1'] },
+    script: {
+      nodes: 2,
+      latencyMs: 5,
+      options: { members: ['n1'] },
+      steps: [
+        'fire n1 election',
+        'run 10ms',
+        'request n1 change-membership learn=n2',
+        'run 50ms',
+        'crash n2',
+        'run 200ms',
+        'request n1 change-membership add=n2',
       ],
     },
   },

@@ -7,6 +7,7 @@ import {
   areOutsideFaultModel,
   firstWrongStepLine,
   foundAgainText,
+  failedFaultModelNote,
   passedFaultModelNote,
   rareText,
 } from '../../report/index.ts';
@@ -26,9 +27,14 @@ export function verdictsText(result: StudyResult, flags: RunFlags, session: Sess
       done > 0 && verdict.outcome === 'passed' && verdict.failures.length === 0,
   );
   const notes = new Set(
-    passed.flatMap((counted) => {
+    points.flatMap((counted) => {
       const scenario = scenarioOf(result, counted);
-      return (scenario && passedFaultModelNote(scenario, counted.covered)) ?? [];
+      if (scenario === undefined) return [];
+      const violated = counted.violations.map(({ invariant }) => invariant);
+      const note = passed.includes(counted)
+        ? passedFaultModelNote(scenario, counted.covered)
+        : failedFaultModelNote(scenario, counted.covered, violated);
+      return note ?? [];
     }),
   );
   const isPass = passed.length === points.length && flags.quiet !== true;

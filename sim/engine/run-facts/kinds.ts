@@ -79,6 +79,8 @@ export type PlainKind =
   | 'raft-term-lost'
   /** A node counted a message that its sender had not stored. */
   | 'counted-not-stored'
+  /** The lag of a follower grew without a fault, while its window held entries back. */
+  | 'link-overloaded'
   /** The history has a confirmed operation. */
   | 'has-history'
   /** It has a confirmed read, but the check of the history does not apply to it. */

@@ -114,7 +114,7 @@ function harmIn(subject: Subject): (violation: Violation) => boolean {
   const needsSafety =
     internal !== undefined &&
     mayLie(scenario.network_assumptions) &&
-    !invariants.some(({ correctOnly }) => correctOnly);
+    !invariants.some((one) => isEventual(one) && one.correctOnly === true);
   return ({ invariant }) =>
     !warnings.includes(invariant) &&
     (!needsSafety || invariants.some((one) => one.id === invariant && !isEventual(one)));

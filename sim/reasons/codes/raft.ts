@@ -46,6 +46,14 @@ export const raftRows = {
     grade: 'note',
     isAboutStep: true,
   },
+  'link-overloaded': {
+    message: [
+      'a follower falls further and further behind, because its window is too small for its link;',
+      'raise `max_inflight` or `max_entries`, or lower the load',
+    ],
+    grade: 'note',
+    isAboutStep: true,
+  },
   'raft-votes-missing': {
     message: [
       'no majority of the voters held a vote for the leader',

@@ -49,12 +49,38 @@ function clientOptions(scenario: Scenario): Plain {
   };
 }
 
-export function attemptTimeoutMs(scenario: Scenario): number {
+type Retrying = Pick<Scenario, 'retry' | 'network_assumptions'>;
+
+export function attemptTimeoutMs(scenario: Retrying): number {
   return scenario.retry.attempt_timeout_ms ?? defaultAttemptMs(largestLatencyMs(scenario));
 }
 
 export function defaultAttemptMs(latencyMs: number): number {
   return Math.max(1000, 20 * latencyMs);
+}
+
+/** The worst-case duration of all attempts of one operation. */
+export function longestRetrySeconds(scenario: Retrying): number {
+  const { max_attempts: attempts, initial_delay_ms: first, max_delay_ms: most } = scenario.retry;
+  const { multiplier, jitter_factor: jitter } = scenario.retry;
+  let totalMs = attempts * attemptTimeoutMs(scenario);
+  let delayMs = first;
+  for (let attempt = 1; attempt < attempts; attempt++) {
+    totalMs += Math.min(most, delayMs) * (1 + jitter);
+    delayMs = Math.min(most, delayMs * multiplier);
+  }
+  return Math.ceil(totalMs / 1000);
+}
+
+const USUAL_WINDOW_SECONDS = 300;
+/** A fault may hold the last attempt back, so a session outlasts the retries by this factor. */
+const WINDOW_PER_RETRIES = 5;
+
+export function dedupWindowSeconds(scenario: Retrying): number {
+  const stated = scenario.retry.idempotency.dedup_window_seconds;
+  return (
+    stated ?? Math.max(USUAL_WINDOW_SECONDS, WINDOW_PER_RETRIES * longestRetrySeconds(scenario))
+  );
 }
 
 /** Whether a fault or a step of the schedule may duplicate a request. */

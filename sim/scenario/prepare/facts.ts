@@ -3,7 +3,7 @@ import { latencyOf } from '../../engine/index.ts';
 import { mayLie } from '../byzantine.ts';
 import type { ClusterFacts } from '../catalogue.ts';
 import type { Scenario } from '../schema/scenario.ts';
-import { largestLatencyMs } from './clients.ts';
+import { dedupWindowSeconds, largestLatencyMs } from './clients.ts';
 
 export type ClusterSections = Pick<
   Scenario,
@@ -29,7 +29,7 @@ function factsIn(scenario: ClusterSections): ClusterFacts {
     failureTolerance: cluster.failure_tolerance ?? Math.floor((cluster.nodes - 1) / divisor),
     byzantine,
     deduplicate: retry.idempotency.required,
-    dedupWindowMs: retry.idempotency.dedup_window_seconds * 1000,
+    dedupWindowMs: dedupWindowSeconds(scenario) * 1000,
   };
 }
 

@@ -17,6 +17,7 @@ import type { Fault } from '../../faults/index.ts';
 import { Recorder } from '../../history/index.ts';
 import type { Catalogue, ProtocolEntry } from '../catalogue.ts';
 import { clientsOf } from './clients.ts';
+import { tellingOfExpiry } from './expired-sessions.ts';
 import { factsOf } from './facts.ts';
 import { liarsIn, mayLie } from '../byzantine.ts';
 import { namesLosses } from '../fault-model.ts';
@@ -252,7 +253,7 @@ function invariantsOf(
   const known = knownInvariants(entry, catalogue);
   const invariants = known
     .filter(({ id }) => chosen.includes(id))
-    .map((one) => asExpected(one, scenario))
+    .map((one) => tellingOfExpiry(asExpected(one, scenario)))
     .map((one) => {
       const isOnDemand = !named.has(one.id) && (one.isOnDemand === true || isOfFeature(one, entry));
       return isOnDemand === (one.isOnDemand ?? false) ? one : { ...one, isOnDemand };

@@ -29,6 +29,7 @@ import { withoutServices } from '../maelstrom.ts';
 import { nodeKindOf } from '../node-kind.ts';
 import type { Scenario } from '../schema/scenario.ts';
 import type { TimelineEntryConfig } from '../schema/faults.ts';
+import { largestLatencyMs } from './clients.ts';
 import { factsOf } from './facts.ts';
 import { topologyOf } from './topology.ts';
 
@@ -150,7 +151,8 @@ export function hasPlannedFaults(scenario: Scenario): boolean {
 export function plannedFaults(scenario: Scenario): PlannedFault[] {
   const { random_faults: random, network_assumptions: network } = scenario;
   const probability = network.partition_probability;
-  const planned = probability === 0 ? [] : [randomPartitions(probability)];
+  const latencyMs = largestLatencyMs(scenario);
+  const planned = probability === 0 ? [] : [randomPartitions(probability, latencyMs)];
   if (hasRandomByzantineFaults(scenario)) {
     planned.push(...randomLies((random?.every ?? DEFAULT_EVERY_US) / 1_000_000));
   }
@@ -161,6 +163,8 @@ export function plannedFaults(scenario: Scenario): PlannedFault[] {
   // Programs have no majority that must stay up.
   const limit = scenario.programs === undefined ? undefined : nodes;
   planned.push(...ordinaryFaults(nodes, parts, seconds, limit));
-  if (random.kinds.includes('partitions')) planned.push(randomPartitions(Math.min(1, 1 / seconds)));
+  if (random.kinds.includes('partitions')) {
+    planned.push(randomPartitions(Math.min(1, 1 / seconds), latencyMs));
+  }
   return planned;
 }

@@ -66,8 +66,11 @@ export const retryConfig = z
         dedup_window_seconds: z
           .int()
           .min(1)
-          .default(300)
-          .describe('How long replicas remember an answered request, in seconds of log time.'),
+          .optional()
+          .describe(
+            'How long replicas remember an answered request, in seconds of log time. Default: ' +
+              '300, or five times as long as a client may retry if that is more.',
+          ),
       })
       .prefault({})
       .describe('How replicas detect duplicate requests.'),

@@ -1,6 +1,6 @@
 /** The advice about settings that had no effect, or that the cluster cannot meet. */
 import { RAFT, run, schism, search } from '../example.ts';
-import { CAUSAL, EXHAUST, outage, problem } from '../examples/scenarios.ts';
+import { CAUSAL, EXHAUST, narrowLink, outage, problem } from '../examples/scenarios.ts';
 import { fitting, gone, type Advice } from './row.ts';
 import { SHORT_TIMEOUT, WITHOUT_FAULTS } from './scenarios.ts';
 
@@ -13,6 +13,7 @@ const partitions = (probability: number) => ({
 });
 
 export const ofSettings: Advice = {
+  'link-overloaded': [gone('with a larger window', run(narrowLink(32)))],
   'requirement-no-clients': [gone('with clients', run({ ...CAUSAL, workload: { clients: 1 } }))],
   'requirement-no-operations': 'names its cause',
   'requirement-no-reads': [

@@ -17,6 +17,16 @@ export const outage = {
   outages: { uncovered_regions: [] },
   duration: '4s',
 };
+/** n3 gets 25 entries for each message in flight, and a round trip takes 100 ms. */
+export const narrowLink = (max_inflight: number) => ({
+  ...RAFT,
+  cluster_config: { nodes: 3, regions: ['eu', 'eu', 'us'] },
+  network_assumptions: { latency_ms: 1, region_latency_ms: { eu: { us: 50 } } },
+  options: { max_inflight, max_entries: 25 },
+  workload: { clients: 15, operations: 'map' },
+  schedule: ['expire n1 election'],
+  duration: '2s',
+});
 const regression = (invariant: string, changes: object): string =>
   JSON.stringify({ format: 1, invariant, message: '', changes, seed: '1' });
 const withKept = (text: string) =>
@@ -31,6 +41,7 @@ export const protocol = raft({ ...paperRules, isUptodate: () => true });`;
 
 export const ofScenarios: Examples = {
   'stall-excused': run({ ...RAFT, duration: '12s', schedule: [{ delay: { median: '5s' } }] }),
+  'link-overloaded': run(narrowLink(1)),
   'queue-not-shared': run({
     ...RAFT,
     workload: { clients: 10, arrivals: { kind: 'poisson', per_second: 60 } },

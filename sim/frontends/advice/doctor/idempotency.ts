@@ -1,6 +1,11 @@
 /** The idempotency check: counts effects while messages are duplicated and the leader crashes. */
-import { PROGRAMS, workloadConfig } from '../../../scenario/index.ts';
-import type { operationKinds, Scenario } from '../../../scenario/index.ts';
+import {
+  dedupWindowSeconds,
+  longestRetrySeconds,
+  PROGRAMS,
+  workloadConfig,
+} from '../../../scenario/index.ts';
+import type { operationKinds } from '../../../scenario/index.ts';
 import { evidenceOf, remediesOf } from './blame.ts';
 import { withKeys } from './changes.ts';
 import { compare, type Comparison } from './comparison.ts';
@@ -19,7 +24,8 @@ export function idempotency(runner: VariantRunner): Finding {
         : `${scenario.protocol} has no clients`;
     return finding('idempotency', QUESTION, 'does not apply', [read(text)]);
   }
-  const { required, key_format: format, dedup_window_seconds: window } = scenario.retry.idempotency;
+  const { required, key_format: format } = scenario.retry.idempotency;
+  const window = dedupWindowSeconds(scenario);
   const longest = longestRetrySeconds(scenario);
   const evidence: Evidence[] = [
     read(
@@ -87,7 +93,7 @@ function withDuplicates(runner: VariantRunner, kind: (typeof operationKinds)[num
 /** Suggests idempotency keys or a longer deduplication window, if no run found another fix. */
 function deduplicationRemedies(runner: VariantRunner, { run }: Comparison, longest: number) {
   const { retry } = run.scenario;
-  const window = Math.max(longest, retry.idempotency.dedup_window_seconds);
+  const window = Math.max(longest, dedupWindowSeconds(run.scenario));
   const idempotency = { ...retry.idempotency, dedup_window_seconds: window };
   const longer = {
     text: `set retry.idempotency.dedup_window_seconds to ${window}, to cover all retries`,
@@ -99,17 +105,4 @@ function deduplicationRemedies(runner: VariantRunner, { run }: Comparison, longe
     change: text,
     outcome: describeOutcome(runner.run(scenario)),
   }));
-}
-
-/** The worst-case duration of all attempts of one operation. */
-function longestRetrySeconds({ retry }: Scenario): number {
-  const { max_attempts: attempts, initial_delay_ms: first, max_delay_ms: most } = retry;
-  const { multiplier, jitter_factor: jitter, attempt_timeout_ms: timeout = 1000 } = retry;
-  let totalMs = attempts * timeout;
-  let delayMs = first;
-  for (let attempt = 1; attempt < attempts; attempt++) {
-    totalMs += Math.min(most, delayMs) * (1 + jitter);
-    delayMs *= multiplier;
-  }
-  return Math.ceil(totalMs / 1000);
 }

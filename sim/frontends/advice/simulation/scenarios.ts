@@ -38,9 +38,9 @@ const HOUR_MS = 3_600_000;
 
 /** The time in which enough random partitions begin, as far as a run can afford it. */
 function partitionsMs({ participants }: Advice, unit: number): number {
-  const { partitionProbability, nodes } = participants;
+  const { partitionProbability, nodes, latencyMs } = participants;
   if (partitionProbability === 0) return 0;
-  const { leastUs, mostUs } = randomPartitions(partitionProbability);
+  const { leastUs, mostUs } = randomPartitions(partitionProbability, latencyMs);
   const cycleMs = 1000 / partitionProbability + (leastUs + mostUs) / 2000;
   const affordableMs = MOST_UNITS * unit * Math.min(1, 25 / (nodes * nodes));
   return Math.ceil(Math.min(PARTITIONS_PER_RUN * cycleMs, affordableMs, HOUR_MS));
