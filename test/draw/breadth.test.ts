@@ -64,6 +64,8 @@ slow('the worlds of Raft have every form of faults, clients and checks (seed 1)'
     'liveness/clients-are-served',
     'pause_max: 0ms',
     'retry_on',
+    'latency_ms: 1\\b',
+    'latency_ms: 2000',
   ];
   expect(missing('raft', 300, patterns)).toEqual([]);
   expect(sample('raft', 150).some(({ subject }) => subject.scenario.default_clients)).toBe(true);
@@ -75,6 +77,14 @@ slow('in some worlds of Raft, a node stays down under steady load (seed 1)', () 
     return staysDown && text.includes('pause_max: 0ms');
   });
   expect(fitting.length).toBeGreaterThanOrEqual(2);
+});
+
+slow('some worlds of Raft have a burst of requests between short cuts (seed 1)', () => {
+  const bursting = sample('raft', 150).filter(({ subject: { scenario } }) => {
+    const requests = scenario.faults.filter(({ request }) => request !== undefined);
+    return requests.length >= 100 && scenario.faults.some((one) => 'one-way' in one);
+  });
+  expect(bursting.length).toBeGreaterThanOrEqual(2);
 });
 
 slow('ranges are split and merged, and Byzantine nodes are named (seed 1)', () => {

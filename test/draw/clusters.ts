@@ -7,12 +7,17 @@ import { drawn, type Cluster } from './options.ts';
 
 const { constant, constantFrom, record } = fc;
 
-function clusters(fewestNodes: number): fc.Arbitrary<Cluster> {
+/** In milliseconds. */
+const FAST_LATENCIES = mostly(10, 1, 3, 40, 100);
+/** One network in six is so slow that a default which does not scale with it would show. */
+export const ALL_LATENCIES = mostly(10, 1, 3, 40, 100, 400, 1000, 2000, 2000);
+
+function clusters(fewestNodes: number, latencies: fc.Arbitrary<number>): fc.Arbitrary<Cluster> {
   return record({
     nodes: constantFrom(1, 2, 3, 3, 3, 4, 4, 4, 5, 5, 6, 7).map((count) =>
       Array.from({ length: Math.max(count, fewestNodes) }, (_, i) => nodeName(i)),
     ),
-    latencyMs: mostly(10, 1, 3, 40, 100),
+    latencyMs: latencies,
   });
 }
 
@@ -34,8 +39,12 @@ const retries = mostly<object>(
 );
 
 /** The keys of a scenario without clients and faults. It may be invalid. */
-export function clustersOf(entry: ProtocolEntry, fewestNodes = 1): fc.Arbitrary<Keys> {
-  return clusters(fewestNodes).chain((cluster) =>
+export function clustersOf(
+  entry: ProtocolEntry,
+  fewestNodes = 1,
+  latencies = FAST_LATENCIES,
+): fc.Arbitrary<Keys> {
+  return clusters(fewestNodes, latencies).chain((cluster) =>
     record({
       options: drawn(entry.optionsSchema, cluster),
       shape: shapes,

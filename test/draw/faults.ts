@@ -8,6 +8,7 @@ import { toleratedExtraFaults } from '../../sim/scenario/index.ts';
 import type { ProtocolEntry, Scenario } from '../../sim/scenario/index.ts';
 import { Rng } from '../../sim/search/rng.ts';
 import { anyFault, LIAR } from '../trace/law/faults.ts';
+import { burstsOf } from './bursts.ts';
 import { mostly, oneIn, type Keys } from './mostly.ts';
 import { clusterOf } from './options.ts';
 import { requestsOf } from './requests.ts';
@@ -50,6 +51,7 @@ export function faultsOf(entry: ProtocolEntry, scenario: Scenario): fc.Arbitrary
       { weight: 1, arbitrary: randomFaults(exposed) },
       { weight: 2, arbitrary: schedules(exposed) },
       { weight: 2, arbitrary: lastingCrashes(exposed) },
+      { weight: 2, arbitrary: burstsOf(scenario, tolerated) },
     ),
     network: record({
       loss: rate('loss', 0, 0.02, 0.1),
@@ -110,10 +112,10 @@ function randomFaults(exposed: Exposed): fc.Arbitrary<Keys> {
   return record({ random_faults: record({ kinds: fc.subarray(kinds, { minLength: 1 }), every }) });
 }
 
-/** Faults and requests at given times. They begin within the shortest run, which lasts 10 s. */
+/** Faults and requests at given times. They begin within the shortest run. */
 function timelines(exposed: Exposed): fc.Arbitrary<Keys> {
   const { latencyMs } = clusterOf(exposed.scenario);
-  return constantFrom(Math.min(100 * latencyMs, 5000), 3000, 5000)
+  return constantFrom(100 * latencyMs, 3000, 5000)
     .chain((withinMs) =>
       fc.tuple(
         asOfModels(exposed, 1000 * withinMs),
@@ -129,7 +131,7 @@ function timelines(exposed: Exposed): fc.Arbitrary<Keys> {
 function lastingCrashes(exposed: Exposed): fc.Arbitrary<Keys> {
   const { nodes, latencyMs } = clusterOf(exposed.scenario);
   if (nodes.length < 2 || !exposed.tolerated.includes('crash')) return constant({});
-  const withinMs = Math.min(100 * latencyMs, 5000);
+  const withinMs = 100 * latencyMs;
   const maxLength = Math.max(1, Math.floor((nodes.length - 1) / 2));
   const crashes = (most: number): fc.Arbitrary<Timed> =>
     timed(

@@ -6,7 +6,7 @@ import { oneIn } from './mostly.ts';
 import { clusterOf, drawn } from './options.ts';
 
 /** No client uses this key, so their history stays whole. */
-const PUT: ScriptCommand = { type: 'put', key: 'scripted', value: 1 };
+export const PUT: ScriptCommand = { type: 'put', key: 'scripted', value: 1 };
 
 export function requestsOf(entry: ProtocolEntry, scenario: Scenario): fc.Arbitrary<Fault> {
   const { nodes } = clusterOf(scenario);

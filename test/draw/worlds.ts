@@ -9,7 +9,7 @@ import { checkedLevel, countsEffects, Draft } from '../../sim/scenario/index.ts'
 import { factsOf, promisesOf, requiredId } from '../../sim/scenario/index.ts';
 import type { Catalogue, Promises, ProtocolEntry, Scenario } from '../../sim/scenario/index.ts';
 import { endlessOperationsOf, workloadsOf } from './clients.ts';
-import { clustersOf } from './clusters.ts';
+import { ALL_LATENCIES, clustersOf } from './clusters.ts';
 import { extraFaultsOf, faultsOf } from './faults.ts';
 import { loadedWorkload, loadsOf } from './loads.ts';
 import { mostly, oneIn, type Keys } from './mostly.ts';
@@ -39,7 +39,7 @@ const limitsOfRuns = mostly<Keys>(
 
 /** Valid scenarios of this protocol. `fixed` are keys that all have, such as `mutants`. */
 export function worldsOf(entry: ProtocolEntry, fixed: Keys = {}): fc.Arbitrary<DrawnWorld> {
-  const worlds = clustersOf(entry)
+  const worlds = clustersOf(entry, 1, ALL_LATENCIES)
     .map((keys) => ({ ...keys, ...fixed }))
     .chain((keys) => {
       const scenario = opened(keys, 'search', entry)?.subject.scenario;
