@@ -1,4 +1,4 @@
-/** Every member catches up. A quorum makes progress without it, so no other check sees its stall. */
+/** Every member catches up. A quorum goes on without it, so no other check sees its stall. */
 import type { Fact, Finding, Invariant, Monitor, Warning } from '../sim/engine/index.ts';
 import type { RunFact, WarningSource, WorldView } from '../sim/engine/index.ts';
 import { nodeIdOf } from './nodes.ts';

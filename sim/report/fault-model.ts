@@ -63,7 +63,7 @@ export function passedFaultModelNote(scenario: Scenario, covered: Covered): stri
   const excess = excessAmong(scenario, covered);
   const note = noteOn(scenario.protocol, excess);
   if (note === null || excess !== 'lies') return note;
-  return `${note} To find such a failure, run \`schism search\` on the scenario, with enough \`--runs\`.`;
+  return `${note} To find such a failure, run \`schism search\` with enough \`--runs\`.`;
 }
 
 /** The note for many runs, of which some have violated these invariants. */

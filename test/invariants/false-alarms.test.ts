@@ -67,7 +67,15 @@ slow.each([
 ])('a campaign on lies in raft with the mutants %j offers a fix: %s', async (mutants, hasFix) => {
   const file = join(folder, 'campaign.yaml');
   const cluster = { protocol: 'raft', cluster_config: { nodes: 4 }, mutants };
-  const lying = { network_assumptions: { byzantine: true }, duration: '2s' };
+  const schedule = [
+    'expire n1 election',
+    'run 100ms',
+    'request n1 put x 1',
+    {
+      lie: { message: 'n2<-n1 AppendEntries +1', field: 'entries.0.request.command.value', add: 1 },
+    },
+  ];
+  const lying = { network_assumptions: { byzantine: ['n1'] }, schedule, duration: '2s' };
   writeFileSync(file, JSON.stringify({ name: 'lies', ...cluster, ...lying }));
   const flags = ['--seed', '1', '--runs', '2', '--jobs', '1', '--store', join(folder, 'store')];
   const { out, code } = await cli(['campaign', 'start', file, ...flags]);

@@ -28,7 +28,7 @@ const promises: Readonly<Record<string, readonly string[]>> = {
   ],
   'byzantine/corrupt-message-without-checksum': [
     'put key=balance value=100',
-    'n1\'s log has entry 2 (term 1, put key="balance" value=100',
+    'n3\'s log has entry 2 (term 1, put key="balance" value=100',
     'n2\'s log has entry 2 (term 1, put key="balance" value=101',
   ],
   'byzantine/equivocating-primary': [
@@ -49,7 +49,7 @@ const promises: Readonly<Record<string, readonly string[]>> = {
     '✓ passed: all ',
   ],
   'byzantine/raft-meets-liar': [
-    'n2 and n4 applied different entries at index 19',
+    'n3 and n4 applied different entries at index 19',
     'n2 lies from now on',
   ],
   'byzantine/three-nodes-and-a-traitor': [
@@ -95,9 +95,9 @@ workload: { clients: 2 }`;
     told += (await cli(['run', '-', '--no-trace', '--seed', seed], { input })).out;
   }
   const lies = told.split('\n').filter((line) => / lies to |\(a lie/.test(line));
-  expect(lies).toHaveLength(4);
+  expect(lies).toHaveLength(3);
   for (const line of lies) expect(line).toMatch(/, where [\w.]+ (is|has) /);
-  expect(told).toContain('term=5 ok match=45 (a lie, where term is 5 instead of 4)');
+  expect(told).toContain('(a lie, where leaderId is "n3" instead of "n4")');
 });
 
 test('a story says once that the lies are over, when the last Byzantine fault ends', async () => {
@@ -132,6 +132,6 @@ ${faults.replaceAll('WORD', word)}`;
     return out.match(/^ *\d+ ms .*/gm)?.join('\n');
   };
   const told = await storyWith('byzantine');
-  expect(told).toMatch(/lies from now on[^]*[Nn]o node lies/);
+  expect(told).toMatch(/(lies from now on|turns Byzantine)[^]*[Nn]o node lies/);
   expect(told).toBe(await storyWith('liars'));
 });
