@@ -1,7 +1,10 @@
 /** Measures the time and memory of a whole Node process. */
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync, type SpawnOptions } from 'node:child_process';
+import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Readable } from 'node:stream';
+import { text } from 'node:stream/consumers';
 
 export const BUILT = 'dist/sim/cli/main.js';
 
@@ -12,6 +15,8 @@ export interface Cost {
   readonly out: string;
 }
 
+const METERED = ['--require', join(import.meta.dirname, 'meter.cjs')];
+
 /** Throws unless the process ends with one of these codes. */
 export function costOf(
   args: readonly string[],
@@ -19,17 +24,45 @@ export function costOf(
   cwd?: string,
   env: NodeJS.ProcessEnv = {},
 ): Cost {
-  const meter = join(import.meta.dirname, 'meter.cjs');
   const since = performance.now();
-  const { status, output } = spawnSync(process.execPath, ['--require', meter, ...args], {
+  const options = { ...optionsFor(cwd, env), maxBuffer: Infinity };
+  const { status, output } = spawnSync(process.execPath, [...METERED, ...args], options);
+  return costIn({ args, since, status, texts: output.slice(1).map(String) }, codes);
+}
+
+/** As `costOf`, so that several processes can run at the same time. */
+export async function costOfAsync(
+  args: readonly string[],
+  codes: readonly number[],
+  cwd: string,
+): Promise<Cost> {
+  const since = performance.now();
+  const child = spawn(process.execPath, [...METERED, ...args], optionsFor(cwd));
+  const reading = Promise.all(child.stdio.slice(1).map((pipe) => text(pipe as Readable)));
+  const [texts] = await Promise.all([reading, once(child, 'close')]);
+  return costIn({ args, since, status: child.exitCode, texts }, codes);
+}
+
+function optionsFor(cwd: string | undefined, env: NodeJS.ProcessEnv = {}): SpawnOptions {
+  return {
     cwd,
     stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
-    maxBuffer: Infinity,
     // Reading certificates would triple the start-up cost and make every ratio look better.
     env: { ...process.env, NODE_EXTRA_CA_CERTS: undefined, ...env },
-  });
+  };
+}
+
+interface Ended {
+  readonly args: readonly string[];
+  readonly since: number;
+  readonly status: number | null;
+  /** Its output, its errors, and what the meter has written. */
+  readonly texts: readonly string[];
+}
+
+function costIn({ args, since, status, texts }: Ended, codes: readonly number[]): Cost {
   const wallMs = performance.now() - since;
-  const [, out = '', err, usage = ''] = output.map(String);
+  const [out = '', err, usage = ''] = texts;
   if (status === null || !codes.includes(status)) {
     throw new Error(`node ${args.join(' ')} ended with ${status}\n${err}${out.slice(-500)}`);
   }

@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { costOf } from '../process.ts';
+import { costOf, costOfAsync } from '../process.ts';
 import { figure, median, type Row } from '../table.ts';
 import { JOBS, LONG_RUN, LONG_TRACE, writeProject, type Job } from './jobs.ts';
 
@@ -20,7 +20,13 @@ interface Sides {
   readonly there: string;
 }
 
-export function waitsBench({ against, only, runs }: Flags): { goals: Row[] } {
+/** The seconds of one job on both sides. */
+interface Pair {
+  readonly ours: number;
+  readonly theirs: number;
+}
+
+export async function waitsBench({ against, only, runs }: Flags): Promise<{ goals: Row[] }> {
   if (against === undefined) throw new Error('name another built checkout with --against DIR');
   const jobs = only?.split(',').map(jobNamed) ?? JOBS;
   const folder = mkdtempSync(join(tmpdir(), 'schism-bench-'));
@@ -28,7 +34,8 @@ export function waitsBench({ against, only, runs }: Flags): { goals: Row[] } {
     const sides = { here: join(folder, 'here'), there: join(folder, 'there') };
     writeProject(sides.here, resolve('.'));
     writeProject(sides.there, resolve(against));
-    const times = jobs.map((job) => timeRow(job, sides, Number(runs ?? job.pairs)));
+    const times: Row[] = [];
+    for (const job of jobs) times.push(await timeRow(job, sides, Number(runs ?? job.pairs)));
     return { goals: jobs.includes(LONG_RUN) ? [...times, sizeRow(sides)] : times };
   } finally {
     rmSync(folder, { recursive: true });
@@ -41,13 +48,12 @@ function jobNamed(name: string): Job {
   throw new Error(`no such job: ${name}; there are: ${JOBS.map((one) => one.name).join(', ')}`);
 }
 
-/** The sides take turns, so that the load of the machine affects both alike. */
-function timeRow(job: Job, { here, there }: Sides, count: number): Row {
-  if (job.after !== undefined) for (const side of [here, there]) secondsOf(job.after, side);
-  const pairs = Array.from({ length: count }, () => ({
-    theirs: secondsOf(job, there),
-    ours: secondsOf(job, here),
-  }));
+async function timeRow(job: Job, sides: Sides, count: number): Promise<Row> {
+  if (job.after !== undefined) await processorPair(job.after, sides);
+  const pairs: Pair[] = [];
+  while (pairs.length < count) {
+    pairs.push(job.inRealTime ? realPair(job, sides) : await processorPair(job, sides));
+  }
   const ours = figure(median(pairs.map((pair) => pair.ours)));
   const theirs = figure(median(pairs.map((pair) => pair.theirs)));
   return {
@@ -58,11 +64,19 @@ function timeRow(job: Job, { here, there }: Sides, count: number): Row {
   };
 }
 
-function secondsOf({ args, inRealTime, code = 0 }: Job, folder: string): number {
-  // In real time, a property may use idle cores, as it does for users.
-  const env = inRealTime ? { SCHISM_PROPERTY_JOBS: undefined } : {};
-  const { wallMs, cpuMs } = costOf(args, [code], folder, env);
-  return (inRealTime ? wallMs : cpuMs) / 1000;
+/** Both sides run at the same time, so that the load of the machine affects them alike. */
+async function processorPair({ args, code = 0 }: Job, { here, there }: Sides): Promise<Pair> {
+  const secondsIn = async (folder: string): Promise<number> =>
+    (await costOfAsync(args, [code], folder)).cpuMs / 1000;
+  const [ours, theirs] = await Promise.all([secondsIn(here), secondsIn(there)]);
+  return { ours, theirs };
+}
+
+/** The sides take turns, and a property may use idle cores, as it does for users. */
+function realPair({ args, code = 0 }: Job, { here, there }: Sides): Pair {
+  const secondsIn = (folder: string): number =>
+    costOf(args, [code], folder, { SCHISM_PROPERTY_JOBS: undefined }).wallMs / 1000;
+  return { theirs: secondsIn(there), ours: secondsIn(here) };
 }
 
 function sizeRow({ here, there }: Sides): Row {

@@ -2,6 +2,7 @@
 import { cpSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { BUILT } from '../process.ts';
+import { writeClasses } from './classes.ts';
 
 export interface Job {
   /** `--only` takes it. */
@@ -13,7 +14,7 @@ export interface Job {
   readonly goal: number;
   /** The default is processor time. */
   readonly inRealTime?: true;
-  /** A job that is run first, for its files. */
+  /** A job that is run first, for its files or for the caches that it fills. */
   readonly after?: Job;
   readonly pairs: number;
   /** The exit code. Default: 0. */
@@ -25,6 +26,8 @@ const SEARCH_RUNS = 300;
 const NODES = { raft: 3, 'multi-paxos': 3, pbft: 4 };
 const MAELSTROM = 'maelstrom test --bin nodes/raft.ts --nemesis partition --seed 1 --jobs 1';
 const MUTANT = 'mutants --protocol raft --only quorum-half --jobs 1';
+const MODULE = `import { paperRules, raft } from 'schism/protocols/raft';
+export const protocol = raft(paperRules);`;
 
 export const LONG_TRACE = 'out/long-1.msgpack';
 
@@ -62,6 +65,16 @@ function onTrace(name: string, line: (trace: string) => string): Job[] {
   return jobs.map((job, i) => ({ ...job, after: RECORDINGS[i] as Job }));
 }
 
+/** Runs the properties of `NAME.json`, after a short one that fills the caches of code. */
+function classJob(name: string, what: string, goal: number): Job {
+  const job = { name, what, goal, pairs: 1 };
+  return {
+    ...job,
+    args: ['class-property.mjs', `${name}.json`],
+    after: { ...job, args: ['long-property.mjs', './consensus/node.ts', '50'] },
+  };
+}
+
 export const JOBS: readonly Job[] = [
   LONG_RUN,
   {
@@ -80,6 +93,9 @@ export const JOBS: readonly Job[] = [
     inRealTime: true,
     pairs: 3,
   },
+  classJob('guide', "the guide's passing test of a class", 1.8),
+  classJob('pbft-class', 'that of a PBFT class with lies', 1.5),
+  classJob('async-class', 'that of an async Raft with an enum and a package', 1.5),
   {
     name: 'long-class',
     what: 'a property of 2,000 values of a class, in real time',
@@ -103,7 +119,7 @@ export const JOBS: readonly Job[] = [
     goal: 1,
     pairs: 21,
   },
-  ...Object.keys(NODES).map((name) => ({
+  ...[...Object.keys(NODES), 'module'].map((name) => ({
     name,
     what: `search of ${name}, ${SEARCH_RUNS} runs`,
     args: [SCHISM, 'search', `${name}.yaml`, '--runs', String(SEARCH_RUNS), '--jobs', '1'],
@@ -135,7 +151,7 @@ export const JOBS: readonly Job[] = [
 export function writeProject(folder: string, checkout: string): void {
   mkdirSync(join(folder, 'node_modules'), { recursive: true });
   symlinkSync(checkout, join(folder, 'node_modules/schism'));
-  for (const name of ['fast-check', 'ioredis'])
+  for (const name of ['fast-check', 'immer', 'ioredis'])
     symlinkSync(join(checkout, 'node_modules', name), join(folder, 'node_modules', name));
   cpSync('test/maelstrom/nodes', join(folder, 'nodes'), { recursive: true });
   cpSync('scenarios/compiled/backup.wasm', join(folder, 'backup.wasm'));
@@ -144,7 +160,13 @@ export function writeProject(folder: string, checkout: string): void {
   writeFileSync(join(folder, '.env'), 'REDIS_URL=redis://localhost:6379');
   cpSync('test/examples/consensus', join(folder, 'consensus'), { recursive: true });
   cpSync('scenarios/split-brain.yaml', join(folder, 'split-brain.yaml'));
-  for (const name of ['property.mjs', 'long-property.mjs', 'scenarios.mjs', 'service.cjs'])
+  for (const name of [
+    'property.mjs',
+    'class-property.mjs',
+    'long-property.mjs',
+    'scenarios.mjs',
+    'service.cjs',
+  ])
     cpSync(join(import.meta.dirname, name), join(folder, name));
   const write = (name: string, protocol: string, nodes: number, more: object = {}): void => {
     const scenario = { protocol, cluster_config: { nodes }, workload: { clients: 2 }, seed: 1 };
@@ -155,4 +177,7 @@ export function writeProject(folder: string, checkout: string): void {
   for (const duration of ['3s', '30s']) write(`raft-${duration}`, 'raft', 3, { duration });
   write('long', 'raft', 3, { duration: '300s' });
   for (const [protocol, nodes] of Object.entries(NODES)) write(protocol, protocol, nodes);
+  writeFileSync(join(folder, 'module.mjs'), MODULE);
+  write('module', './module.mjs', 3);
+  writeClasses(folder);
 }
