@@ -98,16 +98,24 @@ function copyOf(value: object, seen: Seen): object {
   const copy = shallowCopyOf(value);
   if (copy === null) return value;
   seen.add(value, copy);
-  for (const field of Object.keys(copy)) {
-    const content = copy[field];
-    if (typeof content === 'object' && content !== null) copy[field] = partOf(content, seen);
+  // Reading each field by its name is slow, and most fields need no copy.
+  const contents = Object.values(copy);
+  let fields: string[] | undefined;
+  for (let i = 0; i < contents.length; i++) {
+    const content = contents[i];
+    if (typeof content !== 'object' || content === null) continue;
+    const part = partOf(content, seen);
+    if (part !== content) copy[(fields ??= Object.keys(copy))[i] as string] = part;
   }
   return copy;
 }
 
 /** Null unless it is plain data. A table without a prototype must not gain one. */
 function shallowCopyOf(value: object): Fields | null {
-  if (value.constructor === Object) return { ...value };
+  // With many shapes this is faster than a spread, but it would call the setter of `__proto__`.
+  if (value.constructor === Object && !Object.hasOwn(value, '__proto__')) {
+    return Object.assign({}, value) as Fields;
+  }
   if (!isRecord(value)) return null;
   if (Object.getPrototypeOf(value) !== null) return { ...value };
   return Object.assign(Object.create(null) as Fields, value);

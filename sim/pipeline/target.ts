@@ -143,6 +143,7 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
   return {
     makeWorld: (worldSeed, strategy, timeline) =>
       begin(tuned(subject, worldSeed), worldSeed, strategy, timeline).world,
+    protocol: world.protocol,
     scope: scopeOf(subject, { ...suited, ...scope }, world.protocol.isClass === true),
     portfolio: portfolioFor(portfolio, { ...about, variesShape: suited.variesShape }),
     probes: [...probesOf(subject, about.hasClients), ...world.invariants.flatMap(probeOfRule)],

@@ -3,21 +3,17 @@ import { hasOverdueLease, protocolKey, type World, type WorldView } from '../eng
 import { violationsIn, type KeyedMessage, type RuleResult } from './result.ts';
 import type { AnyRule, Fields, RuleArgument, RuleTime, RuleView, UserRule } from './view.ts';
 
-/**
- * Besides what a class has observed, its state has two fields of Schism. A rule can still read
- * them, but they are not listed, so that it can compare or print whole nodes.
- */
-function nodeOfClass(id: string, { $disk, $inputs, ...observed }: Fields): Fields {
-  const unlisted = {
-    $disk: { value: $disk, configurable: true },
-    $inputs: { value: $inputs, configurable: true },
-  };
-  return Object.defineProperties({ id, ...observed }, unlisted);
+/** What a rule gets of a class's node, until the node's next observation. */
+interface Shown {
+  readonly observation: object;
+  readonly fields: Fields;
 }
 
 export class NodesView implements RuleView {
   readonly aimsFaults = false;
   private readonly rule: UserRule;
+  /** By node. An event changes at most one, and an object is faster to copy than to make. */
+  private readonly shown = new Map<string, Shown>();
 
   constructor(rule: UserRule) {
     this.rule = rule;
@@ -42,10 +38,20 @@ export class NodesView implements RuleView {
         );
       } else if (seen.isBlank !== true) {
         // A class shows nothing until it has started.
-        nodes.push(nodeOfClass(id, state as Fields));
+        nodes.push({ ...this.fieldsOfClass(id, state as Fields, seen) });
       }
     }
     return nodes;
+  }
+
+  /** Without Schism's two fields, so that a rule can compare or print whole nodes. */
+  private fieldsOfClass(id: string, state: Fields, observation: object): Fields {
+    const known = this.shown.get(id);
+    if (known?.observation === observation) return known.fields;
+    const { $disk: _disk, $inputs: _inputs, ...observed } = state;
+    const fields = { id, ...observed };
+    this.shown.set(id, { observation, fields });
+    return fields;
   }
 
   call(rule: AnyRule, nodes: RuleArgument, time: RuleTime): unknown {

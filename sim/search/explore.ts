@@ -21,6 +21,8 @@ export const BATCH = 1024;
 /** What `explore` searches, and with which strategies. */
 export interface Search {
   readonly makeWorld: MakeWorld;
+  /** The protocol of the worlds. Without it, the first run is supervised event by event. */
+  readonly protocol?: World['protocol'];
   readonly scope: Scope;
   readonly portfolio: Portfolio;
   readonly seed: string;
@@ -284,8 +286,8 @@ export function recordRun(
   { run, runSeed, strategy, played }: NumberedRun,
   violation: Violation,
 ): Found {
-  const notes = new StepNotes();
-  const again = runner.run(strategy, runSeed, (fresh) => notes.watch(fresh)).violation;
+  const { notes, played: repeated } = runner.noted(strategy, runSeed, () => new StepNotes());
+  const again = repeated.violation;
   if (again?.message !== violation.message) refuseMemory(played.world, [violation, again]);
   assert(again?.message === violation.message, 'a run fails the same when it is recorded');
   const { worldSeed, timeline } = played;

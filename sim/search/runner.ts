@@ -35,6 +35,12 @@ class FailedInSchedule extends Error {
   }
 }
 
+interface Setting {
+  readonly makeWorld: MakeWorld;
+  readonly scope: Scope;
+  readonly protocol?: World['protocol'] | undefined;
+}
+
 /** It keeps only what saves time, so no run depends on an earlier one. */
 export class Runner {
   readonly context: SearchContext;
@@ -42,30 +48,31 @@ export class Runner {
   /** The strategies with a run that was too long for one step of the protocol. */
   private readonly long = new Set<SearchStrategy>();
 
-  constructor({ makeWorld, scope }: { makeWorld: MakeWorld; scope: Scope }, seed = SHARED_SEED) {
+  constructor({ makeWorld, scope, protocol }: Setting, seed = SHARED_SEED) {
     const makeRunning: MakeWorld = (worldSeed, strategy, timeline) => {
       const world = makeWorld(worldSeed, strategy, timeline);
       // A timeline may be the cause, so its strategy reports the run.
       if (world.violation === null || timeline !== undefined) return world;
       throw new FailedInSchedule(world, worldSeed);
     };
-    this.context = new SearchContext(makeRunning, scope, seed);
+    this.context = new SearchContext(makeRunning, scope, seed, protocol);
   }
 
   run(strategy: SearchStrategy, runSeed: number, watch?: Watch): Played {
-    const play = (): Played => {
-      try {
-        return this.runsOf(strategy).run(runSeed, watch);
-      } catch (error) {
-        return failedInSchedule(error);
-      }
-    };
+    const play = (): Played => this.play(strategy, runSeed, watch);
     // A run that is given up would show its first events twice.
-    if (watch !== undefined || this.long.has(strategy)) return play();
-    return this.context.supervised(play, () => {
-      this.long.add(strategy);
-      this.prepared.delete(strategy);
-      return play();
+    return watch === undefined ? this.inOneStep(strategy, play) : play();
+  }
+
+  /** Like `run` with a `watch`, but in one step. A run that begins again gets new notes. */
+  noted<Notes extends { watch: Watch }>(
+    strategy: SearchStrategy,
+    runSeed: number,
+    newNotes: () => Notes,
+  ): { played: Played; notes: Notes } {
+    return this.inOneStep(strategy, () => {
+      const notes = newNotes();
+      return { played: this.play(strategy, runSeed, (world) => notes.watch(world)), notes };
     });
   }
 
@@ -77,6 +84,23 @@ export class Runner {
     } catch (error) {
       return failedInSchedule(error);
     }
+  }
+
+  private play(strategy: SearchStrategy, runSeed: number, watch?: Watch): Played {
+    try {
+      return this.runsOf(strategy).run(runSeed, watch);
+    } catch (error) {
+      return failedInSchedule(error);
+    }
+  }
+
+  private inOneStep<Result>(strategy: SearchStrategy, play: () => Result): Result {
+    if (this.long.has(strategy)) return play();
+    return this.context.supervised(play, () => {
+      this.long.add(strategy);
+      this.prepared.delete(strategy);
+      return play();
+    });
   }
 
   private runsOf(strategy: SearchStrategy): Runs {

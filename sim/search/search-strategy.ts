@@ -83,11 +83,12 @@ export class SearchContext {
   private readonly salt: number;
   private readonly pristine: (World | undefined)[] = [];
   private decisive = 0;
-  /** Known once a world has been made. */
-  private protocol: World['protocol'] | null = null;
+  /** Known at the latest once a world has been made. */
+  private protocol: World['protocol'] | undefined;
 
-  constructor(makeWorld: MakeWorld, scope: Scope, seed: string) {
+  constructor(makeWorld: MakeWorld, scope: Scope, seed: string, protocol?: World['protocol']) {
     this.makeWorld = makeWorld;
+    this.protocol = protocol;
     this.scope = scope;
     this.seed = seed;
     this.salt = mixString(0x736368, seed);

@@ -1,4 +1,4 @@
-/** A promise reaction runs in the step that has queued it. V8's promise hooks miss some of these. */
+/** A promise reaction runs in the step that has queued it. V8's promise hooks miss some. */
 import { expect } from 'vitest';
 import { slow } from '../helpers/slow.ts';
 import { classProject, moduleWith } from './project.ts';

@@ -1,14 +1,16 @@
 /** A search, a property, a thread and a campaign make the same run from the same seed. */
 import * as fc from 'fast-check';
-import { assert, expect, test } from 'vitest';
+import { assert, expect, test, vi } from 'vitest';
 import { schedules, subject } from '../../sim/api/property.ts';
-import { fingerprintText } from '../../sim/engine/index.ts';
+import { fingerprintText, type AnyProtocol } from '../../sim/engine/index.ts';
 import { perform } from '../../sim/frontends/campaign/perform.ts';
 import { sourceOf } from '../../sim/load/run/index.ts';
 import { task } from '../../sim/pipeline/find/search.ts';
 import { failureOf, recordFailure, search, searchFor } from '../../sim/pipeline/index.ts';
 import { playNow } from '../../sim/play/index.ts';
 import { exploreBatch, runBatch, Runner, type Search } from '../../sim/search/index.ts';
+import { StepNotes } from '../../sim/search/record.ts';
+import { randomWalk } from '../../sim/search/strategies/random-walk.ts';
 import { slow } from '../helpers/slow.ts';
 
 const RUNS = 24;
@@ -66,6 +68,24 @@ slow.each([leased, lying])('no strategy of $protocol remembers an earlier run', 
     const ends = [1, 2, 3].map((seed) => fingerprintText(used.run(strategy, seed).world));
     expect(fingerprintText(new Runner(searched).run(strategy, 3).world)).toBe(ends[2]);
   }
+});
+
+test('the first run is one step, and gets new notes if it is given up', () => {
+  const searched = searchFor({ subject: subject(leased), seed: '1' });
+  assert(searched.protocol);
+  const protocol: AnyProtocol = {
+    ...searched.protocol,
+    takeSteps(step, giveUp) {
+      while (step());
+      giveUp?.();
+    },
+  };
+  const newNotes = vi.fn<() => StepNotes>(() => new StepNotes());
+  const again = new Runner({ ...searched, protocol }).noted(randomWalk, 1, newNotes);
+  expect(newNotes).toHaveBeenCalledTimes(2);
+  expect(again.notes.steps).toEqual(
+    new Runner(searched).noted(randomWalk, 1, newNotes).notes.steps,
+  );
 });
 
 slow.each([

@@ -63,8 +63,8 @@ export class SeededRuns {
     this.harms = isChosen ? null : new HarmSearch(test, this.player());
     // A run that is repeated with fewer invariants keeps the test's strategy and scope.
     this.runnerOf = perSubject((subject) => {
-      const { makeWorld } = subject === test ? search : searchOf(subject, { seed });
-      return new Runner({ makeWorld, scope: search.scope });
+      const { makeWorld, protocol } = subject === test ? search : searchOf(subject, { seed });
+      return new Runner({ makeWorld, protocol, scope: search.scope });
     });
   }
 
@@ -121,8 +121,7 @@ export class SeededRuns {
     const subject = subjectOfRun(untuned, counted);
     const tell: Ended['tell'] = () => {
       const before = begin(subject, worldSeed, timed, timeline);
-      const notes = new Notes();
-      this.runnerOf(untuned).run(strategy, runSeed, (fresh) => notes.watch(fresh));
+      const { notes } = this.runnerOf(untuned).noted(strategy, runSeed, () => new Notes());
       return {
         steps: [...before.steps, ...notes.steps],
         labels: [...before.labels, ...notes.labels],

@@ -51,7 +51,7 @@ function withDefaults(found: Partial<Observation>): OwnObservation {
     found.leader !== undefined &&
     found.decided !== undefined &&
     found.applied !== undefined;
-  if (isComplete) return { ...found } as OwnObservation;
+  if (isComplete) return Object.assign({}, found) as OwnObservation;
   const defaults = { role: 'node', epoch: 0, leads: false, leader: null, decided: 0, applied: 0 };
   // A spread of two objects is many times slower.
   return Object.assign(defaults, found) as OwnObservation;

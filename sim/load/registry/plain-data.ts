@@ -27,8 +27,10 @@ function isPlainObject(value: object, depth: number, mayBeFrozen = true): boolea
     for (let i = 0; i < value.length; i++) {
       const part: unknown = value[i];
       if (isScalar(part) || part === null) continue;
-      if (isFrozen === undefined && hasPassed(value, depth)) return true;
-      isFrozen ??= Object.isFrozen(value);
+      if (isFrozen === undefined) {
+        isFrozen = Object.isFrozen(value);
+        if (isFrozen && hasPassed(value, depth)) return true;
+      }
       if (typeof part !== 'object' || !isPlainObject(part, depth + 1)) return false;
     }
   } else {
@@ -42,8 +44,10 @@ function isPlainObject(value: object, depth: number, mayBeFrozen = true): boolea
       if (!Object.prototype.hasOwnProperty.call(value, field)) return isForkable(value);
       const part = (value as Readonly<Record<string, unknown>>)[field];
       if (isScalar(part) || part === null || part === undefined) continue;
-      if (isFrozen === undefined && hasPassed(value, depth)) return true;
-      isFrozen ??= Object.isFrozen(value);
+      if (isFrozen === undefined) {
+        isFrozen = Object.isFrozen(value);
+        if (isFrozen && hasPassed(value, depth)) return true;
+      }
       if (typeof part !== 'object' || !isPlainObject(part, depth + 1)) return isForkable(value);
     }
   }

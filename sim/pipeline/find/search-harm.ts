@@ -22,8 +22,8 @@ class SearchPlayer implements Player<FurtherRun> {
 
   constructor(target: Target, { scope }: Search) {
     this.runnerOf = perSubject((subject) => {
-      const { makeWorld } = searchFor({ ...target, subject });
-      return new Runner({ makeWorld, scope });
+      const { makeWorld, protocol } = searchFor({ ...target, subject });
+      return new Runner({ makeWorld, protocol, scope });
     });
   }
 
