@@ -3,9 +3,10 @@ import { WARNING_GROUP, type Violation, type Work } from '../../engine/index.ts'
 import { mayBeEntryFor, nodeKindOf } from '../../scenario/index.ts';
 import type { Failure } from '../../play/index.ts';
 import { isSameFailure, pastNewerCheck, type Regression } from './known.ts';
-import { nearSchedule } from './near-schedule.ts';
+import { CLOSEST_ATTEMPT, nearSchedule } from './near-schedule.ts';
 import { nearTimeline } from './near-timeline.ts';
 import { Player, type Excuse } from './player.ts';
+import { Renaming } from './renaming.ts';
 
 export interface Answer {
   /** The last three leave the question open. */
@@ -20,6 +21,8 @@ export interface Answer {
   readonly mayBeAccepted?: true;
   /** The saved run has a failure that does not count. */
   readonly excuse?: Excuse;
+  /** The first event of the saved schedule that the code no longer has. */
+  readonly missedEvent?: string;
   /** The runs of the new search, if there was one. */
   readonly searched?: number;
 }
@@ -47,6 +50,9 @@ export class Inquiry {
   private readonly isOver: () => boolean;
   private readonly listener: Listener;
   private readonly hasRule: boolean;
+  private readonly renaming = new Renaming();
+  /** The runs, without those that try new names for the saved steps. */
+  private attempts = 0;
   private hasEndedSavedRun = false;
   private mayBeAccepted = false;
   private excuse: Excuse | undefined;
@@ -93,10 +99,15 @@ export class Inquiry {
     return !isAnswered && this.runs < this.mostRuns && !this.isOver();
   }
 
+  /** Whether the next run is the saved one, with other names for its timers or messages. */
+  get triesNewNames(): boolean {
+    return this.renaming.hasGuess;
+  }
+
   /** Plays the saved run. A schedule is played a second time, past steps that no longer fit. */
   *trySavedRun(): Work<void> {
     const runs = this.known.subject.scenario.schedule.length > 0 ? 2 : 1;
-    while (this.isOpen && this.runs < runs) yield* this.tryNext();
+    while (this.isOpen && (this.runs < runs || this.triesNewNames)) yield* this.tryNext();
     if (this.hasFailed || this.accepted !== null) yield* this.seekOwnFailure();
   }
 
@@ -109,11 +120,15 @@ export class Inquiry {
   *tryNext(): Work<void> {
     const { known, player } = this;
     const workBefore = this.work;
-    const attempt = this.runs++;
-    const near = known.subject.scenario.schedule.length > 0 ? nearSchedule : nearTimeline;
-    const first = yield* near(known, attempt, player);
+    this.runs++;
+    const attempt = this.triesNewNames ? CLOSEST_ATTEMPT : this.attempts++;
+    const near = (one: Regression): Work<Failure | null> =>
+      one.subject.scenario.schedule.length > 0
+        ? nearSchedule(one, attempt, player, this.renaming)
+        : nearTimeline(one, attempt, player);
+    const first = yield* near(known);
     const subject = attempt === 0 && first !== null ? pastNewerCheck(known, first.violation) : null;
-    const failure = (subject && (yield* near({ ...known, subject }, attempt, player))) ?? first;
+    const failure = (subject && (yield* near({ ...known, subject }))) ?? first;
     if (attempt === 0) this.excuse = player.excuse;
     this.mostWork = Math.max(this.mostWork, this.work - workBefore);
     if (failure !== null) this.note(failure);
@@ -129,7 +144,12 @@ export class Inquiry {
     const { runs, work, mayBeAccepted, excuse } = this;
     const failure = this.same ?? this.other ?? this.accepted;
     const outcome = this.outcome();
-    const doubts = { ...(mayBeAccepted && { mayBeAccepted }), ...(excuse && { excuse }) };
+    const { missedEvent } = this.renaming;
+    const doubts = {
+      ...(mayBeAccepted && { mayBeAccepted }),
+      ...(excuse && { excuse }),
+      ...(missedEvent !== undefined && { missedEvent }),
+    };
     return { outcome, failure, runs, work, ...(!failure && doubts) };
   }
 

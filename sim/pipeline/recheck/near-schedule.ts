@@ -28,6 +28,7 @@ import { limitsLateness } from '../../shrink/index.ts';
 import { hostsOf } from './anchors.ts';
 import type { Regression } from './known.ts';
 import type { Player } from './player.ts';
+import { Renaming, type Miss, type NewNames } from './renaming.ts';
 
 type Step = Prepared['steps'][number];
 
@@ -40,11 +41,15 @@ const NOISE = [20_000, 0, 100_000, 300_000];
 /** The most saved commands before a new check, whose repeated values a class may ignore. */
 const KEPT_COMMANDS = 3;
 
+/** The attempt that makes the likeliest choice at every step. */
+export const CLOSEST_ATTEMPT = 1;
+
 /** Attempt 0 is the scenario with its seed, unless that could leave its fault model. */
 export function* nearSchedule(
   known: Regression,
   attempt: number,
   player: Player,
+  renaming = new Renaming(),
 ): Work<Failure | null> {
   const { subject, invariant } = known;
   const seed = attempt % 5 === 4 ? String(attempt) : known.seed;
@@ -53,16 +58,35 @@ export function* nearSchedule(
     return failure?.violation.invariant === invariant ? failure : null;
   }
   const isPunctual = limitsLateness(subject) && subject.scenario.slow_nodes !== true;
-  return yield* player.play({ subject, seed }, (prepared) => ({
-    ...(isPunctual ? punctual(prepared) : prepared),
-    ...guided(prepared, invariant, attempt),
-  }));
+  const names = renaming.next();
+  let misses: readonly Miss[] = [];
+  const onFollowed = (guide: Guide): void => {
+    misses = guide.misses;
+    renaming.note(names, misses);
+  };
+  const failure = yield* player.play({ subject, seed }, (prepared) => {
+    const steps = prepared.steps.map((step) => renamed(step, names));
+    return {
+      ...(isPunctual ? punctual(prepared) : prepared),
+      ...guided({ ...prepared, steps }, invariant, attempt, { seen: renaming.seen, onFollowed }),
+    };
+  });
+  if (attempt === CLOSEST_ATTEMPT) renaming.guessFrom(names, misses);
+  return failure;
+}
+
+interface Watcher {
+  /** Gets the type of every event that is pending at a step. */
+  readonly seen: Set<string>;
+  /** Called after the last step, unless a violation has ended the run. */
+  readonly onFollowed: (guide: Guide) => void;
 }
 
 function guided(
   prepared: Prepared,
   invariant: string,
   attempt: number,
+  { seen, onFollowed }: Watcher,
 ): Pick<Prepared, 'prefix' | 'limits'> {
   const { entry, continues, scenario } = prepared;
   const steps =
@@ -71,7 +95,7 @@ function guided(
   const limits = { ...prepared.limits };
   /** Pauses after each step, and hands out those that name no event. */
   function* follow(world: World): Generator<Step | null, null, void> {
-    const guide = new Guide(world, steps, attempt);
+    const guide = new Guide(world, steps, attempt, seen);
     // While events are held back, a lack of progress is not the fault of the nodes.
     const director = new UnderSearch(world.director);
     if (world.config.invariants.some(isEventual)) world.director = director;
@@ -82,6 +106,7 @@ function guided(
       // Bounds on progress count from here, as from a fault.
       if (i === lastChosen && world.director === director) world.lastFaultAt = world.now;
     }
+    if (world.violation === null) onFollowed(guide);
     world.schedule.releaseHeld(world.now);
     director.isOver = continues;
     // Added timers may have used up the duration, and progress is judged only after the schedule.
@@ -144,7 +169,7 @@ function beforeCheck(steps: readonly Step[], attempt: number): readonly Step[] {
 const stemIn = (name: string) => name.replace(/#.*/, '').split(/\s+/, 2).join(' ');
 /** The key of a timer may count something. */
 const withoutKey = (stem: string) => stem.replace(/\/\d+$/, '');
-const typeIn = (stem: string) => withoutKey(stem).split(' ')[1];
+const typeIn = (stem: string) => withoutKey(stem).split(' ')[1] ?? '';
 const isSpontaneous = ({ kind }: PendingEvent) =>
   kind === EventKind.timer || kind === EventKind.clientTimer || kind === EventKind.invoke;
 
@@ -152,6 +177,23 @@ function nameIn(step: Step): string | null {
   if ('event' in step) return step.event;
   const name = step.type === 'fault' && 'message' in step.fault ? step.fault.message : null;
   return typeof name === 'string' ? name : null;
+}
+
+function naming(step: Step, name: string): Step {
+  if (step.type === 'fault') return { ...step, fault: { ...step.fault, message: name } } as Step;
+  return { ...step, event: name } as Step;
+}
+
+function renamed(step: Step, names: NewNames): Step {
+  const name = nameIn(step);
+  if (name === null) return step;
+  const type = typeIn(stemIn(name));
+  const now = names.get(type);
+  if (now === undefined) return step;
+  return naming(
+    step,
+    name.replace(` ${type}`, () => ` ${now}`),
+  );
 }
 
 /** The events of one stem. */
@@ -164,6 +206,8 @@ interface Stem {
 }
 
 class Guide {
+  readonly misses: Miss[] = [];
+  private readonly seen: Set<string>;
   private readonly world: World;
   private readonly rng: Rng;
   private readonly noisePpm: number;
@@ -171,11 +215,12 @@ class Guide {
   /** After a fix, hundreds of messages may stay pending, and every step looks at them. */
   private readonly messages = new WeakMap<PendingEvent, Stem>();
   /** The types of events in the schedule. */
-  private readonly types: ReadonlySet<string | undefined>;
+  private readonly types: ReadonlySet<string>;
   private readonly prefersNewest: boolean;
 
-  constructor(world: World, steps: readonly Step[], attempt: number) {
+  constructor(world: World, steps: readonly Step[], attempt: number, seen: Set<string>) {
     this.world = world;
+    this.seen = seen;
     this.rng = new Rng(attempt);
     this.noisePpm = NOISE[attempt % NOISE.length] ?? 0;
     this.prefersNewest = attempt % 3 === 2;
@@ -189,14 +234,27 @@ class Guide {
     const name = nameIn(step);
     if (this.departs()) this.perform(this.any(this.spare()));
     if (name === null) return step;
+    const stem = stemIn(name);
+    const type = typeIn(stem);
+    // The search for the event may use them up.
+    const others = this.seen.has(type) ? [] : this.newTypesLike(stem);
     const event = this.reach(name);
-    this.stemNamed(stemIn(name)).ahead--;
-    if (event === undefined) return null;
-    const message = eventIdentity(this.world, event);
-    if (step.type === 'fault') return { ...step, fault: { ...step.fault, message } } as Step;
-    if (step.type !== 'perform') return { ...step, event: message } as Step;
-    this.perform(event);
+    this.stemNamed(stem).ahead--;
+    if (event === undefined) this.misses.push({ event: stem, type, others });
+    else if (step.type === 'perform') this.perform(event);
+    else return naming(step, eventIdentity(this.world, event));
     return null;
+  }
+
+  /** The types without a step, among the timers of this node or the messages on this link. */
+  private newTypesLike(wanted: string): string[] {
+    const hosts = hostsOf(wanted).join();
+    const types = this.pending()
+      .filter(({ kind, from }) => kind === EventKind.timer || from >= 0)
+      .map((event) => this.stemOf(event))
+      .filter((stem) => stem.isNew && hostsOf(stem.withoutKey).join() === hosts)
+      .map((stem) => typeIn(stem.withoutKey));
+    return [...new Set(types)];
   }
 
   /** The violation may now take a few more events to show. */
@@ -259,6 +317,7 @@ class Guide {
     const known = this.messages.get(event);
     if (known !== undefined) return known;
     const stem = this.stemNamed(eventStem(this.world, event));
+    this.seen.add(typeIn(stem.withoutKey));
     if (event.from >= 0) this.messages.set(event, stem);
     return stem;
   }

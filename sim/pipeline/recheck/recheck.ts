@@ -87,12 +87,13 @@ export function afterSearch(known: Regression, near: Answer, searched: Searched 
   };
 }
 
-/** Makes `wanted` runs, and more while none of them has tested the invariant. */
+/** Makes `wanted` runs, and more while none has tested the invariant, or new names are left. */
 function* askNear(inquiry: Inquiry, wanted: number, isOver: () => boolean): Work<Answer> {
   const { subject, seed, course } = inquiry.known;
   const activity = new Activity();
+  const needsRun = () => inquiry.triesNewNames || inquiry.answer().outcome === 'untested';
   try {
-    while (inquiry.isOpen && (inquiry.runs < wanted || inquiry.answer().outcome === 'untested')) {
+    while (inquiry.isOpen && (inquiry.runs < wanted || needsRun())) {
       const most = Math.min(inquiry.mostRuns, inquiry.runs < wanted ? wanted : Infinity);
       activity.show(`near the saved run: run ${inquiry.runs + 1} of at most ${most}`);
       yield* inquiry.tryNext();

@@ -55,15 +55,22 @@ function nearText({ runs }: Answer): string {
 
 /** For a test, whose own search stands beside the answer. */
 export function fileText(known: Regression, answer: Answer): string {
-  const { outcome, failure, searched, excuse, mayBeAccepted } = answer;
+  const { outcome, failure, searched } = answer;
   if (failure !== null || outcome === 'still-fails') {
     const where = searched === undefined ? '' : ` in run ${number(searched)} of a new search`;
     return failsText(known, answer) + where;
   }
   if (outcome !== 'not-found') return `inconclusive: ${whyOpen(known, answer)}`;
-  const doubt = excuse ? EXCUSES[excuse] : mayBeAccepted && ACCEPTED;
+  const doubt = doubtOfFile(answer);
   const worth = doubt ? `; ${doubt}, so this does not prove a fix` : '';
   return `${known.invariant}: not found in ${nearText(answer)}${worth}`;
+}
+
+function doubtOfFile({ excuse, mayBeAccepted, missedEvent }: Answer): string | null {
+  if (excuse) return EXCUSES[excuse];
+  if (mayBeAccepted) return ACCEPTED;
+  if (missedEvent === undefined) return null;
+  return `the saved run cannot be followed at "${missedEvent}"`;
 }
 
 /** The counts behind the answer, as sentences. */
