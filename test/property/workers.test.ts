@@ -105,10 +105,10 @@ slow('this thread finds the violations in the runs of workers, and can read any 
   expect([late.includes('["raft/'), late.includes('[null')]).toEqual([true, true]);
 });
 
-slow('a worker whose first run differs is not believed', () => {
+slow('a worker whose run differs is not believed', () => {
   const { count } = Object.getOwnPropertyDescriptors(SeededRuns.prototype);
   let calls = 0;
-  const changeRunsFrom = (first: number): Predicate => {
+  const changeRunsFrom = (first: number, change: object = {}): Predicate => {
     calls = 0;
     return () => {
       if (++calls !== first) return true;
@@ -117,7 +117,7 @@ slow('a worker whose first run differs is not believed', () => {
         ...all
       ) {
         const run = count.value?.apply(this, all) as ReturnType<SeededRuns['count']>;
-        return { ...run, counts: { ...run.counts, work: 0 } };
+        return { ...run, ...change, counts: { ...run.counts, work: 0 } };
       });
       return true;
     };
@@ -125,7 +125,11 @@ slow('a worker whose first run differs is not believed', () => {
   const early = resultOf(2, builtIn, changeRunsFrom(1));
   expect([early.shown.error, early.madeHere]).toEqual([null, VALUES]);
   // By now, passes of the worker have been counted.
-  expect(resultOf(2, builtIn, changeRunsFrom(25)).shown.error).toMatch(/^a run was different/);
+  const late = resultOf(2, builtIn, changeRunsFrom(25));
+  expect(late.shown.error).toBeNull();
+  expect(late.madeHere).toBeGreaterThanOrEqual(VALUES);
+  const failing = changeRunsFrom(25, { violation: { invariant: 'raft/election-safety' } });
+  expect(resultOf(2, builtIn, failing).shown.error).toMatch(/^a run passed in a worker thread/);
 });
 
 slow('workers get no code that the test could have changed', () => {

@@ -65,6 +65,8 @@ class Series {
   private readonly effort: Effort = { runs: 0, ms: 0, worldsRead: 0 };
   /** The workers that have made a run as this thread makes it. */
   private readonly trusted = new Set<number>();
+  /** For each pass that only a worker has seen, the function that makes its run here. */
+  private readonly taken: (() => Counted)[] = [];
   private nextSeed: number;
   private passes = 0;
   /** That of any run in this thread. It knows the coverage of a class. */
@@ -94,6 +96,7 @@ class Series {
     // Only the second value shows that the seeds can be foreseen.
     if (effort.runs > this.input.batch) this.staff();
     if (pass !== null && this.mayTake(pass)) {
+      this.taken.push(playHere);
       const tally = { ...pass.counts.tally, ...tallyOf(this.protocol?.tallied?.()) };
       const taken = { ...pass, violation: null, counts: { ...pass.counts, tally } };
       return this.withWorld(taken, () => this.repeat(pass, playHere).world);
@@ -120,16 +123,19 @@ class Series {
 
   private repeat(pass: Pass, playHere: () => Counted): Counted {
     const own = playHere();
-    const isSame = isSameRun(own, pass);
-    if (this.trusted.has(pass.thread)) {
-      if (!isSame) throw new UsageError(DIFFERS);
-    } else if (isSame && isSameInWorkers(this.written)) {
-      // The worker has loaded the files by now, so later changes do not matter.
-      this.trusted.add(pass.thread);
-    } else {
-      this.stop();
-    }
+    // The worker has loaded the files before its first pass, so later changes do not matter.
+    const hasSameCode = this.trusted.has(pass.thread) || isSameInWorkers(this.written);
+    if (hasSameCode && isSameRun(own, pass)) this.trusted.add(pass.thread);
+    else this.dismissWorkers();
     return own;
+  }
+
+  /** Their passes prove nothing once a run has differed, so this thread makes those runs too. */
+  private dismissWorkers(): void {
+    this.stop();
+    for (const playHere of this.taken.splice(0)) {
+      if (playHere().violation !== null) throw new UsageError(DIFFERS);
+    }
   }
 
   private withWorld(run: Omit<Counted, 'world'>, make: () => World): Counted {
@@ -146,9 +152,8 @@ class Series {
 }
 
 const DIFFERS =
-  'a run was different in a worker thread, so the runs of that thread prove nothing. Look for ' +
-  'state that outlives a run, such as a mock or a variable of an invariant or a shared package, ' +
-  'or set SCHISM_PROPERTY_JOBS=1';
+  'a run passed in a worker thread, but fails in this one; set SCHISM_PROPERTY_JOBS=1 to see the ' +
+  'failure. The cause may be state that outlives a run, such as a mock or a shared package';
 
 function isSameRun({ violation, counts }: Counted, { counts: other }: Pass): boolean {
   return violation === null && counts.work === other.work && counts.tally.us === other.tally.us;
