@@ -63,6 +63,10 @@ test.each([
   ['{ initial: null, step: (state) => state }', '`initial` is null'],
   ['{ initial: new Set(), step: (state) => state }', 'a state is not plain data'],
   ['{ initial: [], step: (state) => (state.push(1), state) }', 'step has thrown TypeError'],
+  [
+    '{ initial: new Set(), step: (s) => s.add(1), keyOf: (s) => [...s].join() }',
+    'step has changed',
+  ],
   ['{ initial: [], step() {} }', 'step returned undefined'],
   ['{ initial: [], step: () => false }', 'step returned false'],
 ])('the model %s is refused', async (model, problem) => {

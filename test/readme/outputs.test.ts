@@ -66,7 +66,7 @@ slow("the guide's lies break Raft and Multi-Paxos", async () => {
     return cli(['search', join(folder, 'lies.yaml'), ...flags]);
   };
   expectExcerpt(page, blocks(page, 'text')[0] ?? '', (await search('raft')).out);
-  expect((await search('multi-paxos')).out).toContain('✗ multi-paxos/agreement');
+  expect((await search('multi-paxos')).out).toContain('✗ multi-paxos/log-prefix');
 });
 
 test("the README's first command tells a story of at most 25 lines", async () => {

@@ -1,7 +1,7 @@
 /** The core safety properties: Paxos Made Simple §2.1 and §2.2, P2a. */
 import { finish, mix, type Fact, type Finding, type WorldView } from '../../../sim/engine/index.ts';
 import { compactedFact, type CompactedChange, type SlotChange } from './checker.ts';
-import { ballotText, describeValue, isSameDecision, isSameValue, lowestBase } from './cluster.ts';
+import { ballotText, describeValue, isSameValue, lowestBase } from './cluster.ts';
 import { nodeIdOf, Positions } from '../../../invariants/index.ts';
 import type { Choice } from './ledger.ts';
 import { paxosInvariant, type Checker, type StoredChange } from './watch.ts';
@@ -77,7 +77,7 @@ class Agreement implements Checker {
   private otherValue({ world, ledger, slot, proposal: { value } }: StoredChange): Fact | null {
     const first = ledger.choiceOf(slot);
     if (first !== null) {
-      return isSameDecision(world, first.value, value) ? null : choiceFact(world, slot, first);
+      return isSameValue(first.value, value) ? null : choiceFact(world, slot, first);
     }
     const other = this.compacted.get(slot);
     return other === undefined || other.origin === value.origin ? null : other.fact;

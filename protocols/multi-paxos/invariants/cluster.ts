@@ -85,6 +85,6 @@ export function lowestBase(world: WorldView): number {
 /** Whether two nodes agree. A lie may alter only the origin, which has no effect on any state. */
 export function isSameDecision(world: WorldView, one: Value, other: Value): boolean {
   if (isSameValue(one, other)) return true;
-  const hasLiars = world.correctNodes.length < world.nodes.length;
-  return hasLiars && isSameValue({ ...one, origin: other.origin }, other);
+  const hasByzantine = world.correctNodes.length < world.nodes.length;
+  return hasByzantine && isSameValue({ ...one, origin: other.origin }, other);
 }

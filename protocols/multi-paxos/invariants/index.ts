@@ -46,5 +46,5 @@ export const further: readonly Invariant[] = [currentAcceptorsSuffice, learnersC
 
 /** These assume that every node follows the protocol, so one that lies breaks them at once. */
 export const ofHonestNodes: readonly Invariant[] = multiPaxosInvariants.filter(
-  (one) => ![agreement, logPrefix, liveness].includes(one),
+  (one) => ![logPrefix, liveness].includes(one),
 );

@@ -1,5 +1,6 @@
 /** A single replica does not stay behind: Castro and Liskov, §4.3 and §4.4. */
-import { CatchUp, nodeIdOf, type Following, type Member } from '../../../invariants/index.ts';
+import { areConnected, CatchUp, nodeIdOf } from '../../../invariants/index.ts';
+import type { Following, Member } from '../../../invariants/index.ts';
 import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
 import type { PbftState } from '../state.ts';
 import { boundMs, standings, statesOf, TIMEOUTS } from './progress.ts';
@@ -27,7 +28,7 @@ export const replicasCatchUp: Invariant = {
 };
 
 function members(world: WorldView): Member[] | null {
-  const states = statesOf(world);
+  const states = connectedStates(world);
   if (states.length < quorumOf(world)) return null;
   const goal = Math.max(...states.map(({ stable }) => stable.sequence));
   return states
@@ -37,6 +38,16 @@ function members(world: WorldView): Member[] | null {
       has: lastExecuted,
       goal,
     }));
+}
+
+/** The replicas that reach a quorum, and each other. Nothing is owed to one that is cut off. */
+function connectedStates(world: WorldView): PbftState[] {
+  const indexOf = ({ self }: PbftState): number => world.nodeIds.indexOf(self);
+  const peersOf = (one: PbftState, among: readonly PbftState[]): number =>
+    among.filter((other) => areConnected(world, indexOf(one), indexOf(other))).length;
+  const running = statesOf(world);
+  const core = running.filter((one) => peersOf(one, running) >= quorumOf(world));
+  return core.filter((one) => peersOf(one, core) === core.length);
 }
 
 /** PBFT has no heartbeats, so such a replica learns of its lag only from later requests. */

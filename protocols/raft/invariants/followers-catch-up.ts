@@ -31,18 +31,23 @@ function members(world: WorldView): Member[] | null {
   );
   if (leading === undefined) return null;
   const leader = raftState(world, leading.index) as RaftState;
+  // Such a member stays behind by design, so the run cannot show that all catch up.
+  const hasLoss = world.nodes.some(({ index, id }) =>
+    hasLostEntries(raftState(world, index), leader.progress[id]),
+  );
+  if (hasLoss) return null;
   return world.nodes.flatMap(({ index, id, status }) => {
     const progress = leader.progress[id];
     const state = status === 'up' ? raftState(world, index) : null;
-    if (progress === undefined || state === null || hasLostEntries(state, progress)) return [];
+    if (progress === undefined || state === null) return [];
     if (!areConnected(world, leading.index, index)) return [];
     return [memberOf(world, index, state, leader, progress)];
   });
 }
 
 /** Raft trusts disks. A leader never sends again what a follower has acknowledged. */
-function hasLostEntries({ log }: RaftState, { matchIndex }: Progress): boolean {
-  return log.lastIndex < matchIndex;
+function hasLostEntries(state: RaftState | null, progress: Progress | undefined): boolean {
+  return state !== null && state.log.lastIndex < (progress?.matchIndex ?? 0);
 }
 
 function memberOf(

@@ -44,12 +44,12 @@ function nextConfiguration(
   state: RaftState,
   command: ChangeCommand,
   effects: RaftEffects,
-): Configuration | Refusal | 'the learner lags behind' {
+): Configuration | Refusal | 'the learner lags behind or is silent' {
   const configuration = configurationOf(state);
   if (command.type === 'leave-joint') return leaveJoint(configuration);
   const changes = changesOf(command);
   if (changes.some((change) => isPromotionTooEarly(rules, state, change, effects))) {
-    return 'the learner lags behind';
+    return 'the learner lags behind or is silent';
   }
   return rules.nextConfiguration(configuration, changes, command.joint);
 }

@@ -49,7 +49,10 @@ export async function loadModel(path: string): Promise<Model> {
     name: basename(path),
     initial: checked(own.initial),
     step(state, input, output) {
+      // Only plain data is frozen, so the key must show a change of any other state.
+      const key = model.keyOf?.(state);
       const next = step(state, input, output);
+      if (key !== model.keyOf?.(state)) throw refusal('step has changed its state; return a copy');
       if (next !== undefined && next !== false) return checked(next);
       if (next === false && typeof own.initial === 'boolean') return next;
       throw refusal(`step returned ${next} for ${toJson(input)}; return the next state, or null`);

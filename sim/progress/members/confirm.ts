@@ -22,6 +22,8 @@ const MOST_FURTHER_EVENTS = 10_000;
 /** Many more commands could repair a real stall, as by filling a snapshot. */
 const FURTHER_COMMANDS = 5;
 
+const MAJORITY_RULE = 'raft/commit-on-majority';
+
 type Doubt = typeof QUORUM_UNSTATED | typeof TIMEOUT_UNSTATED;
 
 /** Tells which nodes of a cluster without a past can decide on their own. */
@@ -72,8 +74,9 @@ function hasQuorum(stalled: World, fresh: FreshCluster, invariant: string): bool
   const seen = running.map((node) => observe(stalled, node));
   const statesVoters = seen.some((one) => one?.electorates !== undefined);
   const statesSize = seen.some((one) => one?.quorum !== undefined);
-  // A Raft decides by a majority of its voters.
-  if (statesVoters && (statesSize || hasLog(stalled))) return true;
+  // A Raft decides by a majority of its voters, unless its test has skipped that rule.
+  const usesMajority = hasLog(stalled) && stalled.config.skipped?.includes(MAJORITY_RULE) !== true;
+  if (statesVoters && (statesSize || usesMajority)) return true;
   if (fresh.decides(running, invariant)) return true;
   if (!statesVoters && !statesSize) return false;
   // The bug may be that only the first leader works. If a bare quorum with that leader decides, it

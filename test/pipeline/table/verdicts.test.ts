@@ -61,7 +61,8 @@ describe.each(KINDS)('%s', (kind) => {
         const isShort = behaviour === 'wrong' && mode === 'lenient' && kind !== 'Raft';
         const place = KINDS.indexOf(kind) + BEHAVIOURS.indexOf(behaviour);
         const shift = mode === 'strict' ? 1 : 0;
-        if (!isShort && !isSampled(2, place + shift, column)) continue;
+        const isAlways = isShort || (behaviour === 'right' && name === 'search');
+        if (!isAlways && !isSampled(2, place + shift, column)) continue;
         if (name === 'campaign') inCampaign.push(subject);
 
         (isShort ? test : slow)(`${behaviour}, ${name}: ${cell[mode]}`, async () => {
