@@ -16,6 +16,8 @@ export class Acceptor {
   incarnation = -1;
   /** It had an open write or other work after its previous event. */
   private isBusy = false;
+  /** The event that had set its oldest armed timer, as of its previous event. */
+  private oldestTimer = Infinity;
   /** The last observation without an open write. A later promise may be newer than a vote. */
   private settled: Shown | null = null;
   /** What counts once the open writes have ended. All lists are replaced, never changed. */
@@ -33,8 +35,9 @@ export class Acceptor {
     return this.binding.some(({ kind }) => kind === 'vote');
   }
 
-  endStep(now: Shown, isBusy: boolean): void {
+  endStep(now: Shown, isBusy: boolean, oldestTimer: number): void {
     this.isBusy = isBusy;
+    this.oldestTimer = oldestTimer;
     if (isBusy) return;
     this.settled = now;
     for (const one of this.pending) this.binding = replacing(this.binding, one);
@@ -96,6 +99,7 @@ export class Acceptor {
     for (const one of this.binding) {
       if (isKept(step, one)) continue;
       this.binding = this.binding.filter((other) => other !== one);
+      if (step.isStart && this.mayBeHeld(one)) continue;
       if (!mayDrop(step, one)) return forgetting(step, one);
     }
     return null;
@@ -108,13 +112,22 @@ export class Acceptor {
   hash(seed: number): number {
     let sum = 0;
     for (const one of [...this.pending, ...this.binding]) {
-      const parts = [one.kind, one.position, { ...one.ballot }, this.pending.includes(one)];
+      const stage = [this.pending.includes(one), this.mayBeHeld(one)];
+      const parts = [one.kind, one.position, { ...one.ballot }, stage];
       sum = (sum + finish(hashPlain(seed, parts))) | 0;
     }
     for (const { position, ballot, isFirst = false } of this.promises) {
       sum = (sum + finish(hashPlain(seed, [position, { ...ballot }, isFirst]))) | 0;
     }
     return sum;
+  }
+
+  /**
+   * With group commit, an answer waits for a timer, and what the node has sent meanwhile is
+   * something else. The loss of such an answer counts only once a peer relies on it.
+   */
+  private mayBeHeld({ event }: Commitment): boolean {
+    return this.oldestTimer <= event;
   }
 
   private noteVote(step: Step, position: string, vote: Vote): Finding | null {

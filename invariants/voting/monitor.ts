@@ -79,7 +79,7 @@ export class VotingMonitor {
     const finding = step && this.check(step, acceptor);
     const now = this.record.shown[node] as Shown;
     if ((world as World).nodes[node]?.disk.refusal) acceptor.dropPending();
-    acceptor.endStep(now, isWorking || view.isWriting === true);
+    acceptor.endStep(now, isWorking || view.isWriting === true, oldestTimerOf(world, node));
     this.hasBoundNode ||= acceptor.isBound;
     this.hasBindingVote ||= acceptor.isBoundByVote;
     if (finding === null) return null;
@@ -186,6 +186,15 @@ export class VotingMonitor {
     }
     return null;
   }
+}
+
+/** The event that has set the node's oldest armed timer, or Infinity. */
+function oldestTimerOf(world: WorldView, node: number): number {
+  let oldest = Infinity;
+  for (const { armed, cause } of (world as World).nodes[node]?.timers.values() ?? []) {
+    if (armed) oldest = Math.min(oldest, cause);
+  }
+  return oldest;
 }
 
 /** If the position was right until this node lost something, its peers have relied on that. */

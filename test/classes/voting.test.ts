@@ -78,6 +78,15 @@ slow('a named check fails with the line of the promise, and its trace replays', 
   expect((await cli(['replay', trace])).out).toContain('the same run');
 });
 
+slow(
+  'a promise that waits for a timer to flush it may be lost, whatever else was sent',
+  async () => {
+    const holding = `${PROMISES} setTimeout(() => host.disk.writeSync(shown), 1500);`;
+    const { text } = await run(nodesThat(holding), RESTART);
+    expect(unfolded(text)).not.toContain('forgets');
+  },
+);
+
 slow('a proposer may forget a ballot that it has learned from a refusal', async () => {
   const step = `const raise = (ballot) => { shown.promised = ballot; host.send('n3', 'Hello'); };
     if (host.id === 'n1') raise(2);

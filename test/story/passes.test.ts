@@ -205,7 +205,7 @@ slow.each([
   ['lessons/paxos-duel', 'n1 gives up ballot 1.n1', 'n1 steps down'],
   ['lessons/pbft-view-change', 'n3 asks for view 1:', 'n3 asks for view 1,'],
 ])('in %s, a note replaces the words of its step', async (name, note, words) => {
-  const out = await shipped(name);
+  const [out = ''] = (await shipped(name)).split('\nLesson: ');
   expect(out.split(note)).toHaveLength(2);
   expect(out).not.toContain(words);
 });
