@@ -8,7 +8,7 @@ export type { TracedDraw } from './draws.ts';
 export { chainTo, hasTellingStates, mayChangeState } from './chain.ts';
 export { explain, causesText, violationText, momentOf, whenText } from './explain.ts';
 export type { Moment } from './explain.ts';
-export { traceDecoder, traceEncoder } from './file/codec.ts';
+export { traceEncoder, unpack, unpackWithBytes } from './file/codec.ts';
 export { checksum, frame, frameHead, frameNames, FrameType, magic } from './file/container.ts';
 export { foreignFile } from './file/foreign.ts';
 export { PAGES_KEPT } from './file/paged.ts';

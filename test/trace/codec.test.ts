@@ -2,20 +2,20 @@
 import { encode } from '@msgpack/msgpack';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { RunEncoder, traceDecoder, traceEncoder } from '../../sim/trace/file/codec.ts';
+import { RunEncoder, traceEncoder, unpack } from '../../sim/trace/file/codec.ts';
 import { scan } from '../../sim/trace/file/scan.ts';
 
 const back = (value: object) => {
   const bytes = traceEncoder().encode(value);
   expect(scan(bytes)).toBeNull();
   expect(new RunEncoder().encode(value)).toEqual(bytes);
-  return traceDecoder().decode(bytes);
+  return unpack(bytes);
 };
 
 /** Any code units, including lone surrogates, at lengths that reach all of the library's paths. */
 const anyText = fc
   .tuple(
-    fc.constantFrom('', '\uFEFF', '__proto__'),
+    fc.constantFrom('', '\uFEFF', '__proto__', 'constructor'),
     fc.array(fc.constantFrom('a', 'é', '\uD83D', '\uDE00', '😀', '\uFEFF', '\0'), { maxLength: 9 }),
     fc.constantFrom(1, 5, 60),
   )
@@ -39,7 +39,20 @@ test('strings are preserved as values, in lists, in fields and as field names', 
 
 test('fields named constructor and prototype are read as stored traces have them', () => {
   const value = { constructor: 1, prototype: 2 };
-  expect(traceDecoder().decode(encode(value))).toEqual(value);
+  expect(unpack(encode(value))).toEqual(value);
+});
+
+test('the deepest value that a trace may hold is read, with or without a lone surrogate', () => {
+  for (const leaf of ['a', '\uD83D']) {
+    const bytes = Uint8Array.of(...Array(100).fill(0x91), ...encode(leaf));
+    expect(scan(bytes)).toBeNull();
+    expect([unpack(bytes)].flat(Infinity)).toEqual([leaf]);
+  }
+});
+
+test('a lone surrogate is kept after a number that has the same bytes', () => {
+  const value = { number: 0x01eda080, text: '\uD83D' };
+  expect(back(value)).toEqual(value);
 });
 
 test('ordinary values are written as the library alone writes them', () => {

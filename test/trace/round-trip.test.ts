@@ -1,7 +1,7 @@
 /** Values, states and runs come back from their stored form, at each size where that changes. */
 import { expect, test } from 'vitest';
 import { deepFreeze, run, timed, type NodeView } from '../../sim/engine/index.ts';
-import { traceDecoder, traceEncoder } from '../../sim/trace/file/codec.ts';
+import { traceEncoder, unpack } from '../../sim/trace/file/codec.ts';
 import { readTrace } from '../../sim/trace/file/read.ts';
 import { scan } from '../../sim/trace/file/scan.ts';
 import { compactSnapshot, expandSnapshot } from '../../sim/trace/file/shared-fields.ts';
@@ -14,7 +14,7 @@ import { property, range, type Trial } from '../models/property.ts';
 
 function expectRoundTrip(value: unknown): void {
   const bytes = traceEncoder().encode([value]);
-  expect(JSON.stringify(traceDecoder().decode(bytes))).toBe(JSON.stringify([value]));
+  expect(JSON.stringify(unpack(bytes))).toBe(JSON.stringify([value]));
   expect(scan(bytes)).toBeNull();
   expect(scan(bytes.subarray(0, -1))).not.toBeNull();
   expect(scan(Buffer.concat([bytes, Uint8Array.of(0)]))).not.toBeNull();

@@ -9,7 +9,7 @@ import { packageVersion } from '../../support/package/index.ts';
 import { catalogue, catalogueFor, withKnownSecrets } from '../../load/registry/index.ts';
 import { traceWithoutSecrets } from '../../pipeline/index.ts';
 import { PROGRAMS } from '../../scenario/index.ts';
-import { traceDecoder, traceEncoder, type TraceHeader } from '../../trace/index.ts';
+import { traceEncoder, unpack, type TraceHeader } from '../../trace/index.ts';
 import {
   answer,
   openStore,
@@ -60,7 +60,7 @@ export async function forksOf(
   };
 
   async function fork(request: IncomingMessage): Promise<WorkerAnswer> {
-    const asked = traceDecoder().decode(await buffer(request)) as ForkRequest;
+    const asked = unpack(await buffer(request)) as ForkRequest;
     // The files are read again, because the page follows their changes.
     const served = paths.map((path) => openStore(readTraceBytes(path, session)).store?.header);
     const header = served.find((one) => {

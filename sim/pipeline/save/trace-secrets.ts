@@ -14,7 +14,7 @@ import { maskedValue, mayHaveSecrets, secretHider, secretMask } from '../../supp
 import { replacedInChanges } from '../recheck/secrets.ts';
 import { runsOwnCode, secretFilesOf } from '../saved-secrets.ts';
 import { frame, frameHead, frameHeads, FrameType, joinParts, magic } from '../../trace/index.ts';
-import { same, textHash, traceDecoder, traceEncoder, type Sink } from '../../trace/index.ts';
+import { same, textHash, traceEncoder, unpack, type Sink } from '../../trace/index.ts';
 import type { Snapshot, TraceEvent, TraceFooter, TraceHeader } from '../../trace/index.ts';
 import type { TracedViolation } from '../../trace/index.ts';
 
@@ -41,7 +41,7 @@ export function hidingSecrets(sink: Sink): Sink {
     const write = (value: object): void =>
       sink(frame(type as FrameType, traceEncoder().encode(value)));
     if (type === FrameType.header) {
-      const header = traceDecoder().decode(payload) as TraceHeader;
+      const header = unpack(payload) as TraceHeader;
       const hidden = headerWithoutSecrets(header);
       const isSame = hidden.scenario.text === header.scenario.text;
       const { text } = header.scenario;
@@ -51,7 +51,7 @@ export function hidingSecrets(sink: Sink): Sink {
       return isSame ? sink(part) : write(hidden);
     }
     if (names === null || (sources.size === 0 && !mayHaveSecrets(payload))) return sink(part);
-    const value = traceDecoder().decode(payload) as object;
+    const value = unpack(payload) as object;
     // A program may have read another env file since the last frame.
     new Hider(names, sources).inFrame(type, value);
     const files = type === FrameType.footer ? secretFilesOf(sources, readsFiles) : undefined;

@@ -9,8 +9,9 @@ import { valueText } from './value-text.ts';
 type Format = (bytes: string) => unknown[];
 
 const MOST_SHOWN = 50;
-/** The library allocates a list when it reads the length, so nested lengths multiply. */
 const [LONGEST_PACKED, LONGEST_LIST] = [32_768, 1000];
+/** The library refuses these keys. */
+const RESERVED = new Set(['__proto__', 'constructor', 'prototype']);
 
 function all<T>(bytes: string, read: (input: Cursor) => T): T[] {
   const values: T[] = [];
@@ -47,7 +48,7 @@ function mapKeyConverter(key: unknown): string | number {
   if (!(key instanceof Uint8Array)) throw new RangeError('not a key');
   const bytes = Buffer.from(key);
   const text = textOf(bytes.toString('latin1'));
-  return text === null || text === '__proto__' ? `0x${bytes.toString('hex')}` : text;
+  return text === null || RESERVED.has(text) ? `0x${bytes.toString('hex')}` : text;
 }
 
 const messagePack: Format = (bytes) => {

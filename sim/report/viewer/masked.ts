@@ -1,13 +1,6 @@
 /** People share pages, so the secrets in a page's trace and story are masked. */
 import { maskedValue, mayHaveSecrets, secretMask } from '../../support/io/index.ts';
-import {
-  frame,
-  frameHead,
-  joinParts,
-  magic,
-  traceDecoder,
-  traceEncoder,
-} from '../../trace/index.ts';
+import { frame, frameHead, joinParts, magic, traceEncoder, unpack } from '../../trace/index.ts';
 import { walkFrames } from './model/frames.ts';
 
 /** The trace must be valid. Frames without a secret keep their bytes. */
@@ -17,7 +10,7 @@ export function maskedTrace(bytes: Uint8Array): Uint8Array {
     const payload = bytes.subarray(start, end);
     // Decoding is slow, and most frames have nothing to mask.
     if (!mayHaveSecrets(payload)) return bytes.subarray(start - frameHead, end);
-    return frame(type, traceEncoder().encode(maskedValue(traceDecoder().decode(payload), mask)));
+    return frame(type, traceEncoder().encode(maskedValue(unpack(payload), mask)));
   });
   return joinParts([magic, ...parts]);
 }

@@ -6,6 +6,7 @@
 import { Decoder, Encoder, ExtData } from '@msgpack/msgpack';
 import { isForkable } from '../../engine/index.ts';
 import { plainCopy } from '../own.ts';
+import { decodeExactly, hasLoneSurrogate } from './exact.ts';
 import { maxDepth, ODD } from './scan.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -50,13 +51,23 @@ function isOrdinary(value: unknown): boolean {
   return true;
 }
 
-export function traceDecoder(): Decoder {
-  return new Decoder({ extensionCodec });
-}
+/** The library counts the innermost value as a level of nesting, and `scan` does not. */
+const decoder = new Decoder({ extensionCodec, maxDepth: maxDepth + 1 });
 
 /** Throws what the library throws. */
 export function unpack(bytes: Uint8Array): unknown {
-  return traceDecoder().decode(bytes);
+  if (hasLoneSurrogate(bytes)) return decodeExactly(bytes, decodeUnsafe);
+  try {
+    return decoder.decode(bytes);
+  } catch {
+    // The library may have refused the name of a field. Damaged bytes fail again.
+    return decodeExactly(bytes, decodeUnsafe);
+  }
+}
+
+/** For a value that holds bytes, which `unpack` may read as text, and has only our own fields. */
+export function unpackWithBytes(bytes: Uint8Array): unknown {
+  return decoder.decode(bytes);
 }
 
 /** The bytes before the items of a list, for a list that is written item by item. */
@@ -104,7 +115,7 @@ function pieces(text: string): string[] {
 }
 
 function decodeUnsafe(data: Uint8Array): unknown {
-  const [isList, parts] = traceDecoder().decode(data) as EncodedParts;
+  const [isList, parts] = unpack(data) as EncodedParts;
   if (isList) return parts.map(decodePart);
   // Unlike an assignment, this also creates a field named __proto__.
   return Object.fromEntries(parts.map(([field, content]) => [field.join(''), decodePart(content)]));

@@ -23,7 +23,7 @@ export function scan(bytes: Uint8Array, above = 0): string | null {
   while (owed > 0) {
     if (at >= bytes.length) return 'the value ends too early';
     const tag = bytes[at] as number;
-    const { head, body, items } = short[tag] ?? extent(view, at, tag);
+    const { head, body, items } = extentAt(view, at, tag);
     if (head === 0) return `byte 0x${tag.toString(16)} is not a valid type tag in a trace`;
     at += head + body;
     if (at > bytes.length) return 'the value ends too early';
@@ -43,6 +43,10 @@ export function scan(bytes: Uint8Array, above = 0): string | null {
     if (above + open.length > maxDepth) return `values are nested more than ${maxDepth} deep`;
   }
   return at === bytes.length ? null : 'there are extra bytes after the value';
+}
+
+export function isString(tag: number): boolean {
+  return (tag >= 0xa0 && tag <= 0xbf) || (tag >= 0xd9 && tag <= 0xdb);
 }
 
 function isExtension(tag: number): boolean {
@@ -68,7 +72,11 @@ const short = Array.from({ length: 0xc0 }, (_, tag): Extent => {
   return { head: 1, body: tag & 0x1f, items: 0 };
 });
 
-function extent(view: DataView, at: number, tag: number): Extent {
+export function extentAt(view: DataView, at: number, tag: number): Extent {
+  return short[tag] ?? longExtent(view, at, tag);
+}
+
+function longExtent(view: DataView, at: number, tag: number): Extent {
   if (tag >= 0xe0) return { head: 1, body: 0, items: 0 };
   if (tag === 0xc0 || tag === 0xc2 || tag === 0xc3) return { head: 1, body: 0, items: 0 };
   if (tag === 0xca) return { head: 1, body: 4, items: 0 };

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { readTrace, traceDecoder, traceEncoder } from '../../../sim/trace/index.ts';
+import { readTrace, traceEncoder, unpack } from '../../../sim/trace/index.ts';
 import { cli, main } from '../../cli/harness.ts';
 import { isSoak } from '../../helpers/amount.ts';
 import { chromiumPath, launch, missing } from '../../viewer/browser.ts';
@@ -309,8 +309,8 @@ describe.skipIf(chromiumPath === null)('the stage', () => {
         fetch(`${url}fork`, { method: 'POST', headers, body });
       expect((await post({})).status).toBe(403);
       expect((await post({ 'x-schism-token': token, origin: 'null' })).status).toBe(403);
-      const refused = await (await post({ 'x-schism-token': token })).arrayBuffer();
-      expect(traceDecoder().decode(refused)).toEqual({
+      const refused = await (await post({ 'x-schism-token': token })).bytes();
+      expect(unpack(refused)).toEqual({
         type: 'failed',
         problem: 'this run is not one that schism view serves',
       });

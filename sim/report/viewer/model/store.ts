@@ -9,7 +9,7 @@ import {
   readFrame,
   readPaged,
   stateAfterAll,
-  traceDecoder,
+  unpack,
   writeTrace,
   type ClusterState,
   type Snapshot,
@@ -63,7 +63,6 @@ export class Store {
   private readonly stride: number;
   private lastRead: { readonly frame: Frame; readonly snapshot: Snapshot } | null = null;
   private readonly decoded = new Map<number, readonly TraceEvent[]>();
-  private readonly decoder = traceDecoder();
 
   /** The bytes must be a valid trace or a prefix of one. `openStore` ensures that. */
   constructor(bytes: Uint8Array, frames: readonly Frame[]) {
@@ -188,7 +187,7 @@ export class Store {
   }
 
   private decode({ start, end }: Frame): unknown {
-    return this.decoder.decode(this.bytes.subarray(start, end));
+    return unpack(this.bytes.subarray(start, end));
   }
 }
 

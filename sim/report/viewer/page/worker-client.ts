@@ -1,7 +1,7 @@
 /**
  * Sends requests to the worker. Its script is inlined in the page, so that it works from file://.
  */
-import { traceDecoder, traceEncoder } from '../../../trace/index.ts';
+import { traceEncoder, unpackWithBytes } from '../../../trace/index.ts';
 import type { LiveAnswer, LiveRequest } from '../live/request.ts';
 import { source } from './app-state.ts';
 import type {
@@ -47,7 +47,7 @@ export async function askServer(request: ForkRequest): Promise<WorkerAnswer> {
       body: traceEncoder().encode(request),
     });
     if (!response.ok) return { type: 'failed', problem: 'the server refused: reload the page' };
-    return traceDecoder().decode(await response.arrayBuffer()) as WorkerAnswer;
+    return unpackWithBytes(await response.bytes()) as WorkerAnswer;
   } catch {
     return { type: 'failed', problem: 'schism view is no longer running' };
   }
