@@ -37,15 +37,19 @@ export class FreshCluster {
 
   decides(nodes: readonly number[], invariant: string): boolean {
     const key = `${invariant} ${nodes.join()}`;
-    return this.answers.getOrInsertComputed(key, () => {
-      const world = this.make();
-      watchOnly(world, invariant);
-      endFaults(world, { core: nodes, keepsClocks: true });
-      const before = highestDecided(world);
-      const hasDecided = (): boolean => highestDecided(world) > before;
-      sendCommands(world, Infinity, hasDecided);
-      return hasDecided();
-    });
+    const answer = this.answers.get(key) ?? this.tryAlone(nodes, invariant);
+    this.answers.set(key, answer);
+    return answer;
+  }
+
+  private tryAlone(nodes: readonly number[], invariant: string): boolean {
+    const world = this.make();
+    watchOnly(world, invariant);
+    endFaults(world, { core: nodes, keepsClocks: true });
+    const before = highestDecided(world);
+    const hasDecided = (): boolean => highestDecided(world) > before;
+    sendCommands(world, Infinity, hasDecided);
+    return hasDecided();
   }
 
   /** This node, and as few of the first nodes as seem to make a quorum with it. */
