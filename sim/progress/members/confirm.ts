@@ -82,6 +82,8 @@ function hasQuorum(stalled: World, fresh: FreshCluster, invariant: string): bool
   const usesMajority = hasLog(stalled) && stalled.config.skipped?.includes(MAJORITY_RULE) !== true;
   if (statesVoters && (statesSize || usesMajority)) return true;
   if (fresh.decides(running, invariant)) return true;
+  // If all nodes together decide nothing either, no quorum is lacking.
+  if (!fresh.decides([...stalled.nodes.keys()], invariant)) return true;
   if (!statesVoters && !statesSize) return false;
   // The bug may be that only the first leader works. If a bare quorum with that leader decides, it
   // shows what the class has left out: that its members vote, or that so few are enough.

@@ -14,11 +14,8 @@ const passed = always('passed');
 const failed = (invariant: string): Cell => always(`failed ${invariant}`);
 const inconclusive = (gaps: string): Cell => always(`inconclusive ${gaps}`);
 
-/** Only `strict` asks for evidence of a built-in liveness invariant that the test does not name. */
-const FAULT_NEVER_COMES: Cell = {
-  lenient: 'inconclusive fault-condition-unmet',
-  strict: 'inconclusive fault-condition-unmet liveness-untested',
-};
+/** Liveness is checked after the last fault, so a fault that never comes leaves it untested. */
+const FAULT_NEVER_COMES = inconclusive('fault-condition-unmet liveness-untested');
 
 /** Liveness fails, but the property asks only for safety, for which no run has evidence. */
 const NO_LEADER = inconclusive('no-operation-confirmed nothing-decided');
