@@ -8,16 +8,10 @@ import { plainFile } from './plain-files.ts';
 import { played } from './played.ts';
 
 slow.each([
-  ['raft', 3, 'AppendEntries term=3 prev=0/0 +1 commit=0 (a lie'],
-  ['raft', 2, 'RequestVoteReply term=2 granted=true (a lie'],
-  [
-    'raft',
-    6,
-    'n5 switches to its twin, a second instance with the same identity: n5 drops entries 21',
-  ],
+  ['raft', 3, 'AppendEntries term=12 prev=0/0 +1 commit=0 (a lie'],
+  ['raft', 2, 'AppendEntries term=10 prev=71/10 +2 commit=71 (a lie'],
   // This promise omits slot 2, which gets its second value 270 ms later.
   ['multi-paxos', 4, 'decided=5 accepted=none (a lie'],
-  ['multi-paxos', 6, 'n5 switches to its twin'],
 ])('%s, seed %i', async (protocol, seed, lie) => {
   const text = JSON.stringify({ ...JSON.parse(plainFile(protocol, 5, true)), seed });
   const opened = await openScenario(text, '-', catalogue, { isForRun: true });

@@ -14,8 +14,11 @@ const passed = always('passed');
 const failed = (invariant: string): Cell => always(`failed ${invariant}`);
 const inconclusive = (gaps: string): Cell => always(`inconclusive ${gaps}`);
 
-/** Liveness is checked after the last fault, so a fault that never comes leaves it untested. */
-const FAULT_NEVER_COMES = inconclusive('fault-condition-unmet liveness-untested');
+/** In a property, only `strict` asks for evidence of a liveness invariant that it does not name. */
+const FAULT_NEVER_COMES: Cell = {
+  lenient: 'inconclusive fault-condition-unmet',
+  strict: 'inconclusive fault-condition-unmet liveness-untested',
+};
 
 /** Liveness fails, but the property asks only for safety, for which no run has evidence. */
 const NO_LEADER = inconclusive('no-operation-confirmed nothing-decided');
@@ -53,7 +56,7 @@ export const verdicts: Record<Kind, Record<Behaviour, Row>> = {
       scenarios: NO_LEADER,
     },
     'never exercised': {
-      all: FAULT_NEVER_COMES,
+      all: inconclusive('fault-condition-unmet liveness-untested'),
       'holds()': FAULT_NEVER_COMES,
       'holds(id)': FAULT_NEVER_COMES,
       scenarios: { impossible: 'it generates its own faults' },
